@@ -2,4 +2,4 @@
 export { unreadable, unwritable } from './file-errors.ts';
 export { move, moveNow, replaceFile } from './move.ts';
 export { readLimited } from './read-limited.ts';
-export { writeWhole } from './write-whole.ts';
+export { isDescriptor, writeWhole } from './write-whole.ts';

@@ -16,10 +16,12 @@ import { dirname, join } from 'node:path';
 import { moveNow } from './move.ts';
 
 /**
- * Matches paths that name an open file descriptor, such as /dev/stdout. Such a path can lead to a regular file, which
- * must be written in place and not replaced.
+ * Whether a path names an open file descriptor, such as /dev/stdout. It can lead to a regular file that the shell has
+ * opened, which must be appended to and not replaced.
  */
-const DESCRIPTOR = /^\/(?:dev\/(?:std|fd\/)|proc\/)/;
+export function isDescriptor(path: string): boolean {
+  return /^\/(?:dev\/(?:std(?:in|out|err)|fd\/\d+)|proc\/[^/]+\/fd\/\d+)$/.test(path);
+}
 
 /**
  * Writes a user's file through a temporary file beside it. After an error, such as a full disk, there is no partial
@@ -32,7 +34,8 @@ export function writeWhole(path: string, content: string | Uint8Array | readonly
   const parts = typeof content === 'string' || content instanceof Uint8Array ? [content] : content;
   const earlier = statSync(path, { throwIfNoEntry: false });
   const isSpecial = earlier ? !earlier.isFile() : lstatSync(path, { throwIfNoEntry: false }) !== undefined;
-  if (isSpecial || DESCRIPTOR.test(path)) return writeParts(path, parts);
+  if (isDescriptor(path)) return writeParts(path, parts, { flags: 'a' });
+  if (isSpecial) return writeParts(path, parts);
   const target = earlier ? realpathSync(path) : path;
   // Checks the write permission first, because the rename would replace even a read-only file.
   if (earlier) accessSync(target, constants.W_OK);

@@ -6,7 +6,7 @@ import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { requireReplaceable, writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
 import { Access } from '#domain/access/access.ts';
 import { Callout } from '#domain/access/callout.ts';
 import { natsError } from '#domain/nats-errors.ts';
@@ -70,8 +70,7 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
         if (file === undefined) return cli().out.answer({ text }, () => text.trimEnd());
         const path = resolve(file);
         // Overwrites an existing file only if it equals the sample, so that the user's edits are never lost.
-        requireReplaceable(path, 'this sample', (old) => old === text);
-        writeTextFile(path, text);
+        new OutputFile(path, { name: 'this sample', own: { test: (old) => old === text } }).write(text);
         cli().out.answer({ file: path }, () => `Wrote ${path}. Its first lines say how to run it.`);
       }),
     );

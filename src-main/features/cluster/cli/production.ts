@@ -4,7 +4,7 @@ import { Option, type Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
-import { requireReplaceable, writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
 
 export function productionCommand(command: Command, cli: () => Cli): void {
   explainArguments(command, 'where to write the files')
@@ -14,14 +14,15 @@ export function productionCommand(command: Command, cli: () => Cli): void {
     .action((folder: string, { for: target }: { for: 'compose' | 'systemd' | 'helm' }) =>
       withLab(cli(), async ({ host }) => {
         const { files } = await host.call('lab.productionFiles', { target });
-        const paths = files.map(({ path }) => resolve(join(folder, path)));
-        for (const [at, { text }] of files.entries())
-          requireReplaceable(paths[at] ?? '', 'a file that Jetlab wrote', (old) => sharesComment(old, text));
-        for (const [at, { text }] of files.entries()) {
-          const path = paths[at] ?? '';
-          mkdirSync(dirname(path), { recursive: true });
-          writeTextFile(path, text);
+        const outputs = files.map(({ path, text }) => {
+          const own = { test: (old: string) => sharesComment(old, text) };
+          return { text, file: new OutputFile(resolve(join(folder, path)), { name: 'a file that Jetlab wrote', own }) };
+        });
+        for (const { file, text } of outputs) {
+          mkdirSync(dirname(file.path), { recursive: true });
+          file.write(text);
         }
+        const paths = outputs.map(({ file }) => file.path);
         cli().out.answer({ files: paths }, () => [
           ...paths.map((path) => `Wrote ${path}.`),
           'The first lines of each file say what to do before you use it.',

@@ -1,5 +1,6 @@
 import type { Cli } from '#cli/cli.ts';
-import { readTextFile, writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import type { Design } from '../model/document.ts';
 import { designError } from '../model/errors.ts';
@@ -37,7 +38,9 @@ export function readAndWarn({ out }: Cli, file: string): ReadDesign {
  */
 export function writeDesignFile(file: string, before: ReadDesign, design: Design): void {
   requireComplete(file, before.problems, 'whole');
-  writeTextFile(file, printChanged(before, design));
+  new OutputFile(file, { name: 'the design that was read', own: { test: () => true } }).write(
+    printChanged(before, design),
+  );
 }
 
 /**

@@ -1,12 +1,14 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
+import { OutputFile } from '#cli/output-file.ts';
 import { inEnvironment } from '../model/environment.ts';
 import { differencesOfExport } from '../model/export/differences.ts';
 import { EXPORTS, type ExportFormat } from '../model/export/index.ts';
 import { printDesign } from '../model/text/print.ts';
 import { requireComplete } from '../model/text/require-complete.ts';
 import { readAndWarn } from './design-file.ts';
-import { protectInputs, putText } from './put-text.ts';
+import { exportKind } from './file-kinds.ts';
+import { putText } from './put-text.ts';
 
 /** Defines `jetlab design export`. */
 export function addExportCommand(design: Command, cli: () => Cli): void {
@@ -17,13 +19,13 @@ export function addExportCommand(design: Command, cli: () => Cli): void {
     .option('--out <file>', 'the file to write (default: standard output)')
     .option('--environment <name>', 'use the values of this environment (default: the common ones)')
     .action((file: string, options: { as: ExportFormat | 'design'; out?: string; environment?: string }) => {
-      if (options.as !== 'design') protectInputs(options.out, [file]);
+      const out = OutputFile.optional(options.out, exportKind(options.as));
       const { design: whole, problems } = readAndWarn(cli(), file);
       const planned = options.environment === undefined ? whole : inEnvironment(whole, options.environment);
       // If some values of the design could not be read, refuse every format except `design`.
       if (options.as !== 'design') requireComplete(file, problems, 'whole');
       const text = options.as === 'design' ? printDesign(planned) : EXPORTS[options.as].text(planned);
-      putText(cli(), text, options.out, { format: options.as });
+      putText(cli(), text, out, { format: options.as });
       if (options.as !== 'design') for (const said of differencesOfExport(planned, options.as)) cli().out.remark(said);
     });
 }

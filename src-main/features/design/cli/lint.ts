@@ -3,7 +3,7 @@ import { InvalidArgumentError, type Command } from 'commander';
 import { assistantGuard } from '#cli/assistant-guard.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
-import { writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
 import type { Design } from '../model/document.ts';
 import { applyChange } from '../model/edit/change.ts';
 import type { HouseRules } from '../model/house/house-rules.ts';
@@ -35,6 +35,14 @@ interface LintOptions {
   out?: string;
 }
 
+const REPORTS = {
+  sarif: {
+    name: 'a report of Jetlab in SARIF',
+    own: /^\{\s*"\$schema":[^,]*sarif[^]*"driver":\s*\{\s*"name":\s*"Jetlab"/,
+  },
+  github: { name: 'a list of annotations', own: /^(?:\n$|::(?:error|warning|notice) file=.*,col=\d+,title=)/ },
+};
+
 /** Adds the command `jetlab design lint`. */
 export function addLintCommand(design: Command, cli: () => Cli): void {
   design
@@ -51,8 +59,9 @@ export function addLintCommand(design: Command, cli: () => Cli): void {
     .option('--as <format>', `print annotations of GitHub Actions, or a report in SARIF: ${FORMATS.join(', ')}`, format)
     .option('--out <file>', 'the file to write the report to (default: standard output)')
     .action((files: string[], options: LintOptions) => {
+      const out = options.as && OutputFile.optional(options.out, REPORTS[options.as]);
       const linted = files.map((file) => lintFile(cli(), file, options));
-      print(cli(), linted, options, design.parent?.version() ?? '');
+      print(cli(), linted, options.as, out, design.parent?.version() ?? '');
       const severities = new Set(
         linted.flatMap(({ parsed, violations }) => [...parsed.problems, ...violations].map((item) => item.severity)),
       );
@@ -92,11 +101,17 @@ function changed(design: Design, change: Parameters<typeof applyChange>[1]): Des
   return change.steps.length === 0 ? design : applyChange(design, change).design;
 }
 
-function print(cli: Cli, linted: readonly Linted[], { as, out }: LintOptions, version: string): void {
+function print(
+  cli: Cli,
+  linted: readonly Linted[],
+  as: LintOptions['as'],
+  out: OutputFile | undefined,
+  version: string,
+): void {
   if (as !== undefined) {
     const text =
       as === 'sarif' ? JSON.stringify(sarifReport(linted, version), null, 2) : githubLines(linted).join('\n');
-    if (out !== undefined) writeTextFile(out, `${text}\n`);
+    if (out !== undefined) out.write(`${text}\n`);
     else if (text !== '') cli.out.lines(text);
     return;
   }

@@ -3,6 +3,7 @@ import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withLab } from '#cli/lab.ts';
+import { OutputFile } from '#cli/output-file.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { applyChange } from '../model/edit/change.ts';
 import { WORKER_LANGUAGES, workerCode, type WorkerLanguage } from '../model/partition/code/index.ts';
@@ -22,7 +23,7 @@ import {
 import { TRIAL_LIMITS, type PartitionTrial, type TrialInput } from '../model/partition/trial.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
 import { holderLines, planLines, trialLines } from './format/partition.ts';
-import { protectInputs, putText } from './put-text.ts';
+import { putText } from './put-text.ts';
 
 interface PartitionOptions extends PartitionChoices {
   write?: boolean;
@@ -34,6 +35,11 @@ interface PartitionOptions extends PartitionChoices {
 
 const VERDICT_EXIT = { held: EXIT.ok, broken: EXIT.fail, unproved: EXIT.inconclusive };
 const STEP_MS = 120_000;
+
+const WORKER = {
+  name: 'a worker that Jetlab wrote',
+  own: /^.*\n\S+ Start each worker with its number, from 0, and the number of workers: /,
+};
 
 /** Adds the command `jetlab design partitions`. */
 export function addPartitionCommand(design: Command, cli: () => Cli): void {
@@ -62,10 +68,10 @@ export function addPartitionCommand(design: Command, cli: () => Cli): void {
       }
       if (out !== undefined && code === undefined) return partitions.error('error: --out needs --code');
       if (maxAckPending !== undefined && !isTried) return partitions.error('error: --max-ack-pending needs --try');
-      if (code !== undefined) protectInputs(out, [file]);
+      const worker = OutputFile.optional(out, WORKER);
       const read = readDesignFile(file);
       const plan = proposePartitions(read.design, options);
-      if (code !== undefined) return putText(cli(), workerCode(plan, code), out, { language: code });
+      if (code !== undefined) return putText(cli(), workerCode(plan, code), worker, { language: code });
       if (isTried) return tryPartitions(cli(), trialOf(read.design, plan, maxAckPending ?? 1));
       if (write) writeDesignFile(file, read, applyChange(read.design, acceptPartitions(read.design, plan)).design);
       cli().out.answer({ ...plan, written: write }, (style) => planLines(plan, write ? file : null, style));

@@ -4,6 +4,7 @@ import { Option, type Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { PLAIN, type Style } from '#cli/format/style.ts';
+import { OutputFile, pageKind } from '#cli/output-file.ts';
 import { fileText } from '#domain/text/file-text.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { emptyDesign, type Design } from '../model/document.ts';
@@ -13,7 +14,17 @@ import { reviewMarkdown, reviewPage } from '../model/review/review-page.ts';
 import { reviewDesigns, RISK_TITLES, verdictOf, type Review } from '../model/review/review.ts';
 import { requireComplete } from '../model/text/require-complete.ts';
 import { readDesignFile } from './design-file.ts';
-import { protectInputs, putText } from './put-text.ts';
+import { putText } from './put-text.ts';
+
+const REVIEW = 'a review of a design in this format';
+const REVIEWS = {
+  text: {
+    name: REVIEW,
+    own: /(?:^Nothing changes for clients or clusters|\n\n.* breaking, \d+ to look at, \d+ safe)\.\n$/,
+  },
+  markdown: { name: REVIEW, own: /^## Design review of .*\n\n\*\*(?:Nothing changes for|.* to look at, )/ },
+  html: pageKind(REVIEW, 'Design review of '),
+};
 
 interface ReviewOptions {
   as: 'text' | 'markdown' | 'html';
@@ -40,7 +51,7 @@ export function addReviewCommand(design: Command, cli: () => Cli): void {
     )
     .option('--out <file>', 'the file to write (default: standard output)')
     .action((from: string, to: string, { as, failOn, out }: ReviewOptions) => {
-      protectInputs(out, [from, to]);
+      const file = OutputFile.optional(out, REVIEWS[as]);
       const [base, head] = [versionOf(cli(), from), versionOf(cli(), to)];
       const review = reviewDesigns(base, head);
       if (as === 'text' && out === undefined) cli().out.answer(review, (style) => reviewLines(review, style));
@@ -51,7 +62,7 @@ export function addReviewCommand(design: Command, cli: () => Cli): void {
             : as === 'markdown'
               ? reviewMarkdown(review, head)
               : `${reviewLines(review, PLAIN).join('\n')}\n`;
-        putText(cli(), text, out, review);
+        putText(cli(), text, file, review);
       }
       const { breaks, look } = review.counts;
       if ({ breaks, look: breaks + look, never: 0 }[failOn] > 0) process.exitCode = EXIT.fail;

@@ -4,7 +4,8 @@ import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab } from '#cli/lab.ts';
 import { askServers, type OnServers } from '#cli/on-servers.ts';
-import { readTextFile, writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import type { Verdict } from '../model/finding.ts';
 import { forTarget } from '../model/for-target.ts';
@@ -164,12 +165,13 @@ function headersOf({ header: own = [], messageId, expectedStream, expectedLastSe
 }
 
 /** Reads the facts for a diagnosis from the servers, saves them to a case file, and diagnoses exactly those facts. */
-async function saved(cli: Cli, question: Question, file: string): Promise<OnServers<Verdict>> {
+async function saved(cli: Cli, question: Question, path: string): Promise<OnServers<Verdict>> {
+  const file = new OutputFile(path, { name: 'a file of why --save', own: /^\{\s*"format":\s*"jetlab-case"/ });
   const { writeCase } = await import('../model/case-file.ts');
   return askServers(cli, async (host) => {
     const found = await host.call('doctor.case', question);
-    writeTextFile(file, writeCase(found));
-    cli.out.remark(`Wrote ${file}.`);
+    file.write(writeCase(found));
+    cli.out.remark(`Wrote ${path}.`);
     return host.call('doctor.judge', found);
   });
 }

@@ -2,7 +2,9 @@ import { parse, resolve } from 'node:path';
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
-import { protectInputs, putText } from '#features/design/cli/put-text.ts';
+import { OutputFile } from '#cli/output-file.ts';
+import { DESIGN_KIND } from '#features/design/cli/file-kinds.ts';
+import { putText } from '#features/design/cli/put-text.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import { importError } from '../model/errors.ts';
 import { isNothing, leftOutText } from '../model/imported-design.ts';
@@ -38,8 +40,9 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
     .option('--explain', 'show what each line became and all remarks, and write no design')
     .option('--strict', 'end with 10 if anything was assumed or left out; the design is still written')
     .action(async (file: string, options: ImportOptions) => {
+      const out = OutputFile.optional(options.explain === true ? undefined : options.out, DESIGN_KIND);
       // Imported lazily, because these modules load the readers of all file formats.
-      const [{ importFiles, isDesignFile }, { proposePlaceholders, withPlaceholders }, { columnKey, readColumnUses }] =
+      const [{ importFiles }, { proposePlaceholders, withPlaceholders }, { columnKey, readColumnUses }] =
         await Promise.all([
           import('../model/files/files.ts'),
           import('../model/merge/placeholders.ts'),
@@ -48,10 +51,6 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const columns = readColumnUses(options.columns ?? '');
       const name = file === '-' ? 'imported' : parse(resolve(file)).name;
       const files = readGivenFiles(file);
-      if (options.explain !== true)
-        protectInputs(options.out, [file], (text) =>
-          isDesignFile([{ path: file, bytes: Buffer.from(text) }], TextDecoder),
-        );
       const { imported: read, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
       if (fault !== null) throw importError('design-not-imported', { name: file, reason: fault });
       const proposals = proposePlaceholders(read.design);
@@ -88,6 +87,6 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       }
       const planned = imported.design;
       for (const line of accountLines(imported, unused)) cli().out.remark(line);
-      putText(cli(), printDesign(planned), options.out, { subjects: planned.subjects.length, notes, account });
+      putText(cli(), printDesign(planned), out, { subjects: planned.subjects.length, notes, account });
     });
 }

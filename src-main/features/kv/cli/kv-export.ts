@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { followUntil } from '#cli/follow-until.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
-import { writeTextFile } from '#cli/text-file.ts';
+import { OutputFile, type FileKind } from '#cli/output-file.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { EXPORT_FORMATS } from '../model/import-format.ts';
@@ -24,8 +24,21 @@ export function addKvExportCommand(kv: Command, cli: () => Cli): void {
         bucket: string,
         pattern: string | undefined,
         options: { format: KvExportFormat; history?: boolean; output?: string },
-      ) => withLab(cli(), (lab) => exportKeys(lab, cli(), bucket, pattern ?? '>', options)),
+      ) => {
+        const file = OutputFile.optional(options.output, kindOf(options.format));
+        return withLab(cli(), (lab) => exportKeys(lab, cli(), bucket, pattern ?? '>', { ...options, file }));
+      },
     );
+}
+
+/** Exports as YAML or variables look like any other such file, so they get a mark. */
+function kindOf(format: KvExportFormat): FileKind {
+  const name = `an export of keys as ${format}`;
+  if (format === 'yaml' || format === 'env') return { name, mark: `# Written by jetlab kv export --format ${format}` };
+  return {
+    name,
+    own: /^(?:\[\]\n$|(?:\[\n)?\{"key":"[^"]*","value":".*,"operation":"\w+","revision":\d+,"created":")/s,
+  };
 }
 
 async function exportKeys(
@@ -33,18 +46,18 @@ async function exportKeys(
   cli: Cli,
   bucket: string,
   pattern: string,
-  options: { format: KvExportFormat; history?: boolean; output?: string },
+  options: { format: KvExportFormat; history?: boolean; file: OutputFile | undefined },
 ): Promise<void> {
+  const { file } = options;
   const parts: string[] = [];
-  const write = (text: string) =>
-    options.output === undefined ? void process.stdout.write(text) : void parts.push(text);
+  const write = (text: string) => (file === undefined ? void process.stdout.write(text) : void parts.push(text));
   const history = options.history === true && options.format === 'ndjson';
   const last = await followUntil(lab, 'kv.export', { bucket, pattern, format: options.format, history }, (part) => {
     write(part.text);
     if (part.error) throw JetlabError.fromData(part.error as never);
     return part.done;
   });
-  if (options.output !== undefined) writeTextFile(options.output, parts);
+  file?.write(parts);
   for (const { key, reason } of last.leftOut) cli.out.remark(`Left out ${key}: ${reason}.`);
-  if (options.output !== undefined) cli.out.remark(`Wrote ${formatCountOf(last.keys, 'record')} to ${options.output}.`);
+  if (file !== undefined) cli.out.remark(`Wrote ${formatCountOf(last.keys, 'record')} to ${file.path}.`);
 }

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { askYes } from '#cli/confirm-loss.ts';
-import { writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { projectError } from '../model/errors.ts';
@@ -27,8 +27,10 @@ export function initCommand(init: Command, cli: () => Cli): void {
       const taken = source === null ? NOTHING_TAKEN : readEarlierSetUp(resolve(source));
       if (taken.config.length > 0 && existsSync(configFile)) throw projectError('project-exists', { file: configFile });
       mkdirSync(folder, { recursive: true });
-      if (taken.config.length > 0) writeTextFile(configFile, `${taken.config.join('\n')}\n`);
-      writeTextFile(file, firstProject(basename(folder), { design: designIn(folder) }, taken));
+      if (taken.config.length > 0) new OutputFile(configFile, { name: 'empty' }).write(`${taken.config.join('\n')}\n`);
+      new OutputFile(file, { name: 'empty' }).write(
+        firstProject(basename(folder), { design: designIn(folder) }, taken),
+      );
       out.answer({ file, from: source, left: taken.left }, () => [
         `Wrote ${file}${taken.config.length > 0 ? ` and ${CONFIG_FILE}` : ''}.`,
         ...(taken.left.length === 0 ? [] : ['Not taken:', ...taken.left.map((text) => `  ${visibleText(text)}`)]),

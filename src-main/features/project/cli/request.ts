@@ -5,7 +5,6 @@ import { assistantGuard } from '#cli/assistant-guard.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withOwnedWork, type Lab } from '#cli/lab.ts';
-import { requireReportPath } from '#cli/text-file.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
@@ -67,7 +66,6 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .action(async (paths: string[], _: Flags, command: Command) => {
       const typed = command.optsWithGlobals<Omit<Flags, 'var'> & { var?: string[] }>();
       const { out } = cli();
-      requireReportPath(typed.junit);
       const report = new RunReport(typed.junit);
       // Parse these only now, so that a wrong one does not leave the report of an earlier run.
       const options = { ...typed, var: variablesOf(typed.var ?? [], command) };

@@ -1,4 +1,4 @@
-import { writeTextFile } from '#cli/text-file.ts';
+import { JUNIT_REPORT, OutputFile } from '#cli/output-file.ts';
 import { junitText, type FileWarning } from '../model/request/junit.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
 
@@ -8,7 +8,7 @@ const PAUSE_FACTOR = 10;
 
 /** The JUnit report of a run of requests. It is written as results come in, because the run can be killed. */
 export class RunReport {
-  readonly #path: string | undefined;
+  readonly #file: OutputFile | undefined;
   readonly #results: { file: string; outcome: RequestOutcome }[] = [];
   readonly #warnings: FileWarning[] = [];
   #pause: NodeJS.Timeout | undefined;
@@ -17,7 +17,7 @@ export class RunReport {
 
   /** Replaces the report of an earlier run at once. Without a path, nothing is written. */
   constructor(path: string | undefined) {
-    this.#path = path;
+    this.#file = OutputFile.optional(path, JUNIT_REPORT);
     this.#write(UNFINISHED);
   }
 
@@ -53,8 +53,7 @@ export class RunReport {
   }
 
   #write(message: string | undefined): void {
-    if (this.#path === undefined) return;
     const error = message === undefined ? undefined : { message, at: Date.now() };
-    writeTextFile(this.#path, junitText(this.#results, this.#warnings, error));
+    this.#file?.write(junitText(this.#results, this.#warnings, error));
   }
 }

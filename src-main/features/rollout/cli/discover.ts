@@ -5,11 +5,13 @@ import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { waitFor, withLab } from '#cli/lab.ts';
-import { readTextFile, writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
+import { DESIGN_KIND } from '#features/design/cli/file-kinds.ts';
 import { fieldLines } from '../model/traffic/payload-shape.ts';
 import type { TrafficReport, TrafficWatch } from '../model/traffic/traffic.ts';
 
@@ -38,6 +40,7 @@ export function addDiscoverCommand(design: Command, cli: () => Cli): void {
     )
     .action(async (options: DiscoverOptions) => {
       const { subject, plan, out } = options;
+      const file = OutputFile.optional(out, DESIGN_KIND);
       const text = plan === undefined ? null : readTextFile(plan, DESIGN_FILE);
       await withLab(cli(), async (lab) => {
         await lab.host.call('traffic.start', { seconds: Math.ceil(options.for / 1_000), subject });
@@ -50,7 +53,7 @@ export function addDiscoverCommand(design: Command, cli: () => Cli): void {
         if (watch.at === 'ended' && watch.error !== null) throw JetlabError.fromData(watch.error as ErrorData);
         const name = out === undefined ? 'discovered' : parse(out).name;
         const report = await lab.host.call('traffic.report', { plan: text === null ? null : { text }, name });
-        if (out !== undefined) writeTextFile(out, report.text);
+        file?.write(report.text);
         cli().out.answer({ watch, ...report }, (style) => trafficLines(watch, report, options.fields === true, style));
         const unused = /^ {2}- name: (?:KV|OBJ)_/m.test(report.text) ? ' that no program uses' : '';
         if (out !== undefined)

@@ -3,7 +3,8 @@ import type { Cli } from '#cli/cli.ts';
 import { confirmStop } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
-import { readTextFile, requireReplaceable, writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { stopsReplicas } from '../model/lesson/node-stops.ts';
 import { lectureLines, trialLines } from './format-lecture.ts';
@@ -62,8 +63,8 @@ export function lectureCommand(lecture: Command, cli: () => Cli): void {
         const known = (await valueOf(lab, 'lecture.list', null)).find((item) => item.id === id);
         const { text } = await lab.host.call('lecture.read', { file: known?.file ?? `${id}.yaml` });
         const { parseLecture } = await import('../service/lecture/lecture-files.ts');
-        requireReplaceable(path, `the lecture ${id}`, (old) => old === text || parseLecture(old).file?.id === id);
-        writeTextFile(path, text);
+        const own = { test: (old: string) => old === text || parseLecture(old).file?.id === id };
+        new OutputFile(path, { name: `the lecture ${id}`, own }).write(text);
         const states = known?.states ?? [];
         cli().out.answer({ file: path, states }, () => [
           `Wrote ${path}.`,

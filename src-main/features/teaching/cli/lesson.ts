@@ -4,7 +4,8 @@ import type { Cli } from '#cli/cli.ts';
 import { confirmStop } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
-import { readTextFile, requireReplaceable, writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import type { FileProblem } from '#domain/yaml/file-problem.ts';
 import { stopsReplicas } from '../model/lesson/node-stops.ts';
@@ -61,8 +62,8 @@ export function lessonCommand(lesson: Command, cli: () => Cli): void {
     .action((path: string | undefined) =>
       withLab(cli(), async (lab) => {
         const { file, text } = await lab.host.call('lesson.progress', null);
-        requireReplaceable(path ?? file, 'a progress file', (old) => JSON.parse(old).jetlab === 'progress');
-        writeTextFile(path ?? file, text);
+        const own = { test: (old: string) => JSON.parse(old).jetlab === 'progress' };
+        new OutputFile(path ?? file, { name: 'a progress file', own }).write(text);
         cli().out.answer({ file: path ?? file }, () => [`Wrote ${path ?? file}.`]);
       }),
     );

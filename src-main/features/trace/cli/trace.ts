@@ -4,7 +4,7 @@ import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab } from '#cli/lab.ts';
-import { writeTextFile } from '#cli/text-file.ts';
+import { OutputFile } from '#cli/output-file.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
@@ -17,6 +17,15 @@ import { searchTraces } from './read-traces.ts';
 
 const [LISTED, FOUND, MAX_LIMIT] = [20, 3, 100];
 const wholeNumber = integer(1, Number.MAX_SAFE_INTEGER);
+
+const OTLP = {
+  name: 'a trace that Jetlab saved as OTLP',
+  own: /^\{\s*"resourceSpans":\s*\[(?:\]|[^]*"scope":\s*\{\s*"name":\s*"jetlab")/,
+};
+const PICTURE = {
+  name: 'a picture of a trace',
+  own: /^<svg [^>]* font-family="Inter, system-ui, 'Segoe UI', Helvetica, Arial, sans-serif" font-size="12">\n/,
+};
 
 interface TraceOptions {
   search?: string;
@@ -52,12 +61,17 @@ export function traceCommand(command: Command, cli: () => Cli): void {
       const start = startOf(stream, sequence, options);
       if (start === null && search === undefined && (otlp ?? svg) !== undefined)
         command.error('error: name the message to save, with a stream and a sequence, --search or --call');
+      const [otlpFile, svgFile] = [OutputFile.optional(otlp, OTLP), OutputFile.optional(svg, PICTURE)];
+      const save = (traces: readonly Trace[]): void => {
+        otlpFile?.write(otlpOf(traces));
+        svgFile?.write(pictureOf(traces.at(-1) as Trace));
+      };
       return withLab(cli(), async ({ host }) => {
         const { out } = cli();
         cli().interrupt.endWithReader();
         if (start !== null) {
           const trace = await host.call('traces.read', start);
-          save([trace], options);
+          save([trace]);
           out.answer(trace, (style) => linesOf(trace, style));
         } else if (search === undefined) {
           const all = await host.call('traces.list', {});
@@ -67,7 +81,7 @@ export function traceCommand(command: Command, cli: () => Cli): void {
           );
         } else {
           const found = await searchTraces(host, search, limit ?? FOUND);
-          save(found.traces, options);
+          save(found.traces);
           out.answer(found, (style) => [
             ...found.traces.flatMap((trace, at) => [...(at > 0 ? [''] : []), ...linesOf(trace, style)]),
             ...(found.more > 0
@@ -94,11 +108,6 @@ function startOf(
   if (number === undefined)
     throw refusal('write a stream and a sequence, such as ORDERS 3, or search for an id with --search');
   return { stream: name, sequence: Number(number) };
-}
-
-function save(traces: readonly Trace[], { otlp, svg }: TraceOptions): void {
-  if (otlp !== undefined) writeTextFile(otlp, otlpOf(traces));
-  if (svg !== undefined) writeTextFile(svg, pictureOf(traces.at(-1) as Trace));
 }
 
 function linesOf(trace: Trace, style: Style): string[] {

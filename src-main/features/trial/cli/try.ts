@@ -7,8 +7,9 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { PLAIN } from '#cli/format/style.ts';
 import { facts } from '#cli/format/table.ts';
 import { withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
+import { JUNIT_REPORT, OutputFile, pageKind } from '#cli/output-file.ts';
 import { Output } from '#cli/output.ts';
-import { readTextFile, requireReportPath, writeTextFile } from '#cli/text-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { DEFAULT_PATIENCE_MS } from '#domain/program/evidence.ts';
@@ -83,7 +84,8 @@ export function tryCommand(command: Command, cli: () => Cli): void {
         const code = words.length === 0 ? 'commander.missingArgument' : 'commander.conflictingOption';
         command.error('error: write the command of the program after --, or its name with --client', { code });
       }
-      for (const path of [options.junit, options.report]) requireReportPath(path);
+      const junit = OutputFile.optional(options.junit, JUNIT_REPORT);
+      const page = OutputFile.optional(options.report, pageKind('a report of jetlab try', 'Trial of '));
       cancelAtEndOfInput(cli().interrupt);
       const plan = planOf(words, options, cli());
       const progress = new Progress(cli().out, plan.situations.length);
@@ -99,8 +101,8 @@ export function tryCommand(command: Command, cli: () => Cli): void {
       if (report === null) return void (process.exitCode = EXIT.interrupted);
       cli().out.answer(report, (style) => reportLines(report, style, plan));
       process.exitCode = CODES[report.outcome];
-      if (options.junit !== undefined) writeTextFile(options.junit, trialJunit(report));
-      if (options.report !== undefined) writeTextFile(options.report, trialPage(report, plan));
+      junit?.write(trialJunit(report));
+      page?.write(trialPage(report, plan));
     });
 }
 

@@ -49,7 +49,7 @@ export async function importFiles(
 }
 
 /** Whether the files are a single Jetlab design, which needs no import. The design can have errors. */
-export function isDesignFile([first, ...others]: readonly GivenFile[], Text: Decoder): boolean {
+function isDesignFile([first, ...others]: readonly GivenFile[], Text: Decoder): boolean {
   if (first?.bytes == null || others.length > 0 || isZip(first.bytes) || binaryKind(first.bytes) !== null) return false;
   return isDesignText(savedText(first.path, first.bytes, Text).text);
 }
