@@ -5,6 +5,14 @@ const catalogue = {
     message: `Jetlab cannot write to ${d.path}: ${d.reason}.`,
     help: 'Give yourself write access to the folder, or choose another folder with --workspace.',
   }),
+  'project-of-other-user': (d: { file: string; owner: number }) => ({
+    message: `${d.file} belongs to another user (id ${d.owner}). A project can run commands, so Jetlab does not use it.`,
+    help: 'If you trust the file, set JETLAB_PROJECT to its path. To work without it, give --workspace, or write your own with `jetlab init`.',
+  }),
+  'named-project-missing': (d: { file: string }) => ({
+    message: `JETLAB_PROJECT names ${d.file}, which is no project file.`,
+    help: 'Set it to the path of a jetlab.yaml or of its folder, or unset it.',
+  }),
   'database-too-new': (d: { path: string; found: number; known: number }) => ({
     message: `A newer version of Jetlab wrote ${d.path} (schema ${d.found}; this version reads up to ${d.known}).`,
     help: 'Update Jetlab, or choose another workspace with --workspace. The file was not changed.',

@@ -15,7 +15,8 @@ export interface GlobalOptions {
 /** What every command receives. */
 export interface Cli {
   out: Output;
-  workspaceDir: string;
+  /** Reading this or `project` throws if the project of the folder is refused. */
+  readonly workspaceDir: string;
   /** The `jetlab.yaml` of the lab; `null` if it belongs to no project. */
   readonly project: string | null;
   /** The name of the connection to work on; `null` for the lab. */

@@ -2,12 +2,12 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CommanderError, type Command } from 'commander';
 import { version } from '#core/version.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { MODULES } from '#features/commands.ts';
 import { hasNoSpace } from '#platform/workspace/disk-space.ts';
 import { hostEntries } from '#platform/workspace/entries.ts';
-import { findWorkspace } from '#platform/workspace/paths.ts';
+import { findWorkspace, type FoundWorkspace } from '#platform/workspace/paths.ts';
 import { linkedProject } from '#platform/workspace/project-folder.ts';
 import { Interrupt, type Cli, type GlobalOptions } from './cli.ts';
 import { EXIT, exitCodeOf } from './exit-codes.ts';
@@ -82,16 +82,22 @@ async function remarkOnNearName(cli: Cli, command: Command): Promise<void> {
  * Prints a remark if the workspace's disk is full. A full disk causes many kinds of error, even in commands that never
  * connect to a host.
  */
-function remarkOnFullDisk({ out, context, workspaceDir }: Cli): void {
-  if (context !== null || out.isJson || !hasNoSpace(workspaceDir)) return;
-  out.remark(`The disk of ${workspaceDir} is full.`);
+function remarkOnFullDisk(cli: Cli): void {
+  if (cli.context !== null || cli.out.isJson) return;
+  try {
+    if (hasNoSpace(cli.workspaceDir)) cli.out.remark(`The disk of ${cli.workspaceDir} is full.`);
+  } catch (error) {
+    // A project that is refused has no workspace.
+    if (!(error instanceof JetlabError)) throw error;
+  }
 }
 
 /** Creates the `Cli` for a command. Values that only some commands need are lazy getters. */
 function makeCli(options: GlobalOptions, entryUrl: string, interrupt: Interrupt): Cli {
   const context = options.context ?? (process.env['JETLAB_CONTEXT'] || null);
   const workspace = options.workspace === undefined ? null : resolve(options.workspace);
-  const found = workspace === null ? findWorkspace(process.env) : { dir: workspace, project: null };
+  let found: FoundWorkspace | null = workspace === null ? null : { dir: workspace, project: null };
+  const find = (): FoundWorkspace => (found ??= findWorkspace(process.env));
   const cli: Cli = {
     out: new Output({
       stdout: process.stdout,
@@ -106,9 +112,11 @@ function makeCli(options: GlobalOptions, entryUrl: string, interrupt: Interrupt)
       verbose: options.verbose === true,
       site: { context, workspace },
     }),
-    workspaceDir: found.dir,
+    get workspaceDir() {
+      return find().dir;
+    },
     get project() {
-      return found.project ?? linkedProject(found.dir);
+      return find().project ?? linkedProject(find().dir);
     },
     context,
     site: { context, workspace },

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { app, dialog, nativeTheme, session } from 'electron';
 import { version } from '#core/version.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import type { Alert } from '#features/health/model/alert.ts';
 import { ensureWritableFolder } from '#platform/workspace/folder.ts';
@@ -13,7 +13,7 @@ import { AppWindows } from './app-windows.ts';
 import { BrowserFallback } from './browser-fallback.ts';
 import { openHost, type DesktopHost } from './desktop-host.ts';
 import { endCleanly } from './end-cleanly.ts';
-import { readLaunchOptions } from './launch-options.ts';
+import { readLaunchOptions, type LaunchOptions } from './launch-options.ts';
 import { installMenu } from './menu.ts';
 import { denyPermissions } from './permissions.ts';
 import { onSleep, stayAwakeForRuns } from './power.ts';
@@ -30,7 +30,7 @@ import { showTray } from './tray.ts';
 prepareProcess();
 // Ignores write errors on stderr, because the launcher that reads it may exit before the app does.
 process.stderr.on('error', () => undefined);
-const options = readLaunchOptions(process.argv, process.env, import.meta.url);
+const options = launchOptionsOrExit();
 
 /** Must match `appId` in electron-builder.yml. */
 const APP_ID = 'io.jetlab.desktop';
@@ -154,4 +154,15 @@ function failed(error: unknown): void {
   const text = isJetlabError(error) ? `${error.message}\n\n${error.help}` : String(error);
   dialog.showErrorBox('Jetlab cannot start', text);
   app.exit(1);
+}
+
+function launchOptionsOrExit(): LaunchOptions {
+  try {
+    return readLaunchOptions(process.argv, process.env, import.meta.url);
+  } catch (error) {
+    if (!(error instanceof JetlabError)) throw error;
+    // Before the app is ready, Linux shows no dialog, and Electron prints the text instead.
+    dialog.showErrorBox(error.message, error.help);
+    return process.exit(1);
+  }
 }

@@ -32,8 +32,8 @@ export async function runWeb(args: string[], entryUrl: string): Promise<number> 
     options = readWebOptions(args, process.env);
   } catch (error) {
     console.error(error instanceof Error ? error.message : String(error));
-    console.error(WEB_USAGE);
-    return 2;
+    console.error(error instanceof JetlabError ? error.help : WEB_USAGE);
+    return error instanceof JetlabError ? 1 : 2;
   }
   try {
     return await host(options, entryUrl);

@@ -1,6 +1,8 @@
 import { homedir } from 'node:os';
-import { join, resolve } from 'node:path';
-import { findProject, projectWorkspace } from './project-folder.ts';
+import { basename, join, resolve } from 'node:path';
+import { workspaceError } from '#domain/workspace-errors.ts';
+import { otherOwner } from './other-owner.ts';
+import { findProject, isProject, PROJECT_FILE, projectWorkspace } from './project-folder.ts';
 
 type Env = Record<string, string | undefined>;
 
@@ -21,13 +23,28 @@ export interface FoundWorkspace {
 }
 
 /**
- * Finds the workspace to use: the folder that `JETLAB_WORKSPACE` names, else the workspace of the project in this
- * folder or above it, else the user's default workspace.
+ * Finds the workspace to use: the folder that `JETLAB_WORKSPACE` names, else the workspace of the project that
+ * `JETLAB_PROJECT` names or that is in this folder or above it, else the user's default workspace.
+ *
+ * @throws JetlabError `project-of-other-user`, `named-project-missing`
  */
 export function findWorkspace(env: Env, folder: string = process.cwd(), system: SystemInfo = here()): FoundWorkspace {
-  const project = env['JETLAB_WORKSPACE'] ? null : findProject(folder);
+  const project = env['JETLAB_WORKSPACE'] ? null : chooseProject(env['JETLAB_PROJECT'], folder);
   const dir = workspaceDir(env, system);
   return { dir: project === null ? dir : projectWorkspace(dir, project), project };
+}
+
+/** A project file has commands to run, so that of another user counts only if the user names it. */
+function chooseProject(named: string | undefined, folder: string): string | null {
+  if (named) {
+    const file = resolve(folder, named, basename(named) === PROJECT_FILE ? '' : PROJECT_FILE);
+    if (!isProject(file)) throw workspaceError('named-project-missing', { file });
+    return file;
+  }
+  const file = findProject(folder);
+  const owner = file === null ? null : otherOwner(file);
+  if (file !== null && owner !== null) throw workspaceError('project-of-other-user', { file, owner });
+  return file;
 }
 
 /**

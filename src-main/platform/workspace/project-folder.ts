@@ -12,6 +12,7 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { otherOwner } from './other-owner.ts';
 
 /** The name of the project file. A folder that has this file gets its own lab. */
 export const PROJECT_FILE = 'jetlab.yaml';
@@ -32,7 +33,7 @@ export function findProject(from: string): string | null {
   }
 }
 
-function isProject(file: string): boolean {
+export function isProject(file: string): boolean {
   let opened: number;
   try {
     // Checks for a regular file first, because opening a pipe would block until it has a writer.
@@ -139,14 +140,18 @@ const LINK = 'project.json';
 export function linkProject(workspace: string, file: string): void {
   if (linkedProject(workspace) === file) return;
   mkdirSync(workspace, { recursive: true, mode: 0o700 });
-  writeFileSync(join(workspace, LINK), `${JSON.stringify({ file }, null, 2)}\n`);
+  const owner = otherOwner(file) ?? undefined;
+  writeFileSync(join(workspace, LINK), `${JSON.stringify({ file, owner }, null, 2)}\n`);
 }
 
-/** The `jetlab.yaml` of a workspace; `null` if it belongs to no project. */
+/**
+ * The `jetlab.yaml` of a workspace; `null` if it belongs to no project, or if another user has put a file at its path
+ * since it was linked.
+ */
 export function linkedProject(workspace: string): string | null {
   try {
-    const { file } = JSON.parse(readFileSync(join(workspace, LINK), 'utf8')) as { file?: unknown };
-    return typeof file === 'string' ? file : null;
+    const { file, owner } = JSON.parse(readFileSync(join(workspace, LINK), 'utf8')) as Record<string, unknown>;
+    return typeof file === 'string' && [null, owner].includes(otherOwner(file)) ? file : null;
   } catch {
     return null;
   }

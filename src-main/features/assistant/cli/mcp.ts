@@ -3,6 +3,7 @@ import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
+import { isProject, PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { ConsentKind } from '../model/consent-kind.ts';
 import { makeServer } from './server.ts';
 import { Session } from './session.ts';
@@ -27,6 +28,8 @@ export function mcpCommand(command: Command, cli: () => Cli): void {
       } catch {
         command.error(`error: there is no folder ${folder}`);
       }
+      // A project in the named folder itself is one that the user has named, also for the commands that the session starts.
+      if (folder !== undefined && isProject(PROJECT_FILE)) process.env['JETLAB_PROJECT'] = process.cwd();
       await using session = new Session(cli(), { isReadOnly: options.readOnly === true, allowed: options.allow ?? [] });
       const served = serveStdio(() => makeServer(session));
       if (process.stdin.isTTY) cli().out.remark('This command waits for an assistant. Press Ctrl C to end it.');

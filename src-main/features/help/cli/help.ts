@@ -20,6 +20,7 @@ Exit codes:
 
 Environment:
   JETLAB_WORKSPACE    as --workspace
+  JETLAB_PROJECT      the jetlab.yaml to use, also one of another user
   JETLAB_CONTEXT      as --context
   JETLAB_CACHE        the folder for what Jetlab fetches
   JETLAB_NATS_SERVER  a nats-server to use
