@@ -20,6 +20,7 @@ import {
 } from '#features/config/model/stream/index.ts';
 import { streamError } from '../model/errors.ts';
 import { isRefusal } from '../model/refusal.ts';
+import { describeRepeats } from '../model/restored.ts';
 import type { StreamDetail } from '../model/stream.ts';
 import { readConfigFile } from './config-file.ts';
 import { remarkHalfWildcards } from './half-wildcards.ts';
@@ -100,12 +101,12 @@ export function addStreamFileCommands(stream: Command, cli: () => Cli): void {
           folder: options.to === undefined ? null : resolve(options.to),
           consumers: true,
         });
-        const messages = await ended(lab, cli(), id, interrupted);
-        if (messages === null) return;
-        cli().out.answer(
-          { name, folder, messages },
-          () => `Backed up ${formatCountOf(messages, 'message')} of ${name} to ${folder}.`,
-        );
+        const done = await ended(lab, cli(), id, interrupted);
+        if (done === null) return;
+        cli().out.answer({ name, folder, ...done }, () => [
+          `Backed up ${formatCountOf(done.messages, 'message')} of ${name} to ${folder}.`,
+          ...describeRepeats(done.repeats),
+        ]);
       }),
     );
   stream
@@ -119,9 +120,12 @@ export function addStreamFileCommands(stream: Command, cli: () => Cli): void {
           folder: resolve(folder),
           name: options.as ?? null,
         });
-        const messages = await ended(lab, cli(), id, interrupted);
-        if (messages === null) return;
-        cli().out.answer({ name, messages }, () => `Restored ${name} with ${formatCountOf(messages, 'message')}.`);
+        const done = await ended(lab, cli(), id, interrupted);
+        if (done === null) return;
+        cli().out.answer({ name, ...done }, () => [
+          `Restored ${name} with ${formatCountOf(done.messages, 'message')}.`,
+          ...describeRepeats(done.repeats),
+        ]);
       }),
     );
 }
@@ -188,10 +192,10 @@ async function apply(
 }
 
 /**
- * Waits for a backup or restore, and cancels it on Ctrl C or another signal. Returns the number of messages; `null` if
+ * Waits for a backup or restore, and cancels it on Ctrl C or another signal. Returns its result; `null` if
  * it was cancelled.
  */
-async function ended(lab: Lab, cli: Cli, id: string, interrupted: Promise<void>): Promise<number | null> {
+async function ended(lab: Lab, cli: Cli, id: string, interrupted: Promise<void>) {
   let isInterrupted = false;
   void interrupted.then(async () => {
     isInterrupted = true;
@@ -207,7 +211,10 @@ async function ended(lab: Lab, cli: Cli, id: string, interrupted: Promise<void>)
     timeout,
   );
   const transfer = transfers.find((transfer) => transfer.id === id);
-  if (transfer?.state.at === 'done') return transfer.state.messages;
+  if (transfer?.state.at === 'done') {
+    const { at: _, ...done } = transfer.state;
+    return done;
+  }
   const what = `The ${transfer?.kind ?? 'transfer'} of ${transfer?.stream ?? 'the stream'}`;
   // The host's message may already begin with "… was stopped: ". Remove that, because the error below adds it again.
   const reason =

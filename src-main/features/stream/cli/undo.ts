@@ -4,7 +4,7 @@ import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { EXPIRE_AT_ONCE } from '../model/restored.ts';
+import { describeRepeats, EXPIRE_AT_ONCE } from '../model/restored.ts';
 
 export function undoCommand(command: Command, cli: () => Cli): void {
   command
@@ -29,6 +29,7 @@ export function undoCommand(command: Command, cli: () => Cli): void {
         cli().out.answer(undone, () => [
           `Restored ${undone.stream} with ${formatCountOf(undone.messages, 'message')}.`,
           ...(undone.mayExpire ? [EXPIRE_AT_ONCE] : []),
+          ...describeRepeats(undone.repeats),
         ]);
       }),
     );

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { command, topic } from '#platform/protocol/contract.ts';
+import { Repeats } from '../model/restored.ts';
 import { Snapshot } from '../model/snapshot.ts';
 
 export const snapshot = {
@@ -18,7 +19,12 @@ export const snapshot = {
   'snapshot.undo': command({
     effect: 'write',
     input: z.object({ id: z.string(), as: z.string().nullable(), replace: z.boolean() }),
-    output: z.object({ stream: z.string(), messages: z.number(), mayExpire: z.boolean().optional() }),
+    output: z.object({
+      stream: z.string(),
+      messages: z.number(),
+      mayExpire: z.boolean().optional(),
+      repeats: Repeats.optional(),
+    }),
   }),
   /** Deletes a snapshot from the disk. */
   'snapshot.forget': command({ effect: 'write', input: z.object({ id: z.string() }), output: z.null() }),

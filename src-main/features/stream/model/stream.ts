@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { NodeName } from '#domain/lab/node.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { Repeats } from './restored.ts';
 
 export const StreamSummary = z.object({
   name: z.string(),
@@ -129,7 +130,7 @@ export const Transfer = z.object({
   folder: z.string(),
   state: z.discriminatedUnion('at', [
     z.object({ at: z.literal('running') }),
-    z.object({ at: z.literal('done'), messages: z.number() }),
+    z.object({ at: z.literal('done'), messages: z.number(), repeats: Repeats.optional() }),
     z.object({ at: z.literal('cancelled') }),
     z.object({ at: z.literal('failed'), message: z.string(), help: z.string() }),
   ]),

@@ -59,7 +59,7 @@ export function BackupDialog({ stream, host, onClose }: BackupDialogProps) {
         {(ids) => <Input {...ids} mono autoFocus value={folder} onChange={setFolder} />}
       </Field>
       <Switch isOn={consumers} onChange={setConsumers}>
-        Include consumers and their positions
+        Include consumers
       </Switch>
       {error && <ErrorNote error={error} />}
     </Dialog>

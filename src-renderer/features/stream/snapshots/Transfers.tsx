@@ -1,4 +1,5 @@
 import { useEffect, useRef } from 'react';
+import { describeRepeats } from '#features/stream/model/restored.ts';
 import type { Transfer } from '#features/stream/model/stream.ts';
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
@@ -41,7 +42,12 @@ export function Transfers({ stream }: { stream?: string }) {
                   </Button>
                 </>
               )}
-              {transfer.state.at === 'done' && <Chip kind="ok">{figure}</Chip>}
+              {transfer.state.at === 'done' && (
+                <>
+                  <Chip kind={transfer.state.repeats ? 'late' : 'ok'}>{figure}</Chip>
+                  {transfer.state.repeats && <span>{describeRepeats(transfer.state.repeats).join(' ')}</span>}
+                </>
+              )}
               {transfer.state.at === 'cancelled' && <Chip icon="close">Cancelled</Chip>}
               {transfer.state.at === 'failed' && (
                 <>

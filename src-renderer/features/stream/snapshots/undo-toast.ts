@@ -1,6 +1,6 @@
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { OutputOf } from '#features/contracts.ts';
-import { EXPIRE_AT_ONCE } from '#features/stream/model/restored.ts';
+import { describeRepeats, EXPIRE_AT_ONCE } from '#features/stream/model/restored.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { SNAPSHOTS, streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
@@ -30,8 +30,12 @@ export function undoToast({ host, title, snapshot, messages }: UndoToast): void 
 }
 
 /** Tells the user what an undo has restored. */
-export function toastRestored({ stream, messages, mayExpire }: OutputOf<'snapshot.undo'>): void {
-  const text = `It has ${counted(messages, 'message')}.${mayExpire ? ` ${EXPIRE_AT_ONCE}` : ''}`;
+export function toastRestored({ stream, messages, mayExpire, repeats }: OutputOf<'snapshot.undo'>): void {
+  const text = [
+    `It has ${counted(messages, 'message')}.`,
+    ...(mayExpire ? [EXPIRE_AT_ONCE] : []),
+    ...describeRepeats(repeats),
+  ].join(' ');
   toast({ tone: 'plain', icon: 'restart', title: `${stream} restored`, text });
 }
 

@@ -159,5 +159,5 @@ async function restore(lab: Lab, id: string, stream: string | undefined, call: C
     made.set(stream, created);
     written.set(`${stream} ${created}`, written.get(`${stream} ${now.created}`) ?? 0);
   }
-  return { restored: restored.stream, messages: restored.messages };
+  return { restored: restored.stream, messages: restored.messages, repeats: restored.repeats };
 }

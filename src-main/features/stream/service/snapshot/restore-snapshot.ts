@@ -10,6 +10,7 @@ import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { streamError } from '../../model/errors.ts';
+import type { Repeats } from '../../model/restored.ts';
 import { consumerDetail } from '../consumer-info.ts';
 import { listConsumers, updateConsumer } from '../consumer-requests.ts';
 import { wireConfig } from '../own-config.ts';
@@ -62,6 +63,13 @@ export interface RestoreOptions {
   onProgress?: (progress: { bytes: number; total: number }) => void;
 }
 
+export interface Restored {
+  stream: string;
+  messages: number;
+  /** Missing if the backup lacks no ack that Jetlab knows of. */
+  repeats?: Repeats;
+}
+
 /**
  * Restores a stream from a backup, with its consumers if the backup has them. A restore that fails or is cancelled
  * deletes the stream that it has created, and no other.
@@ -77,16 +85,17 @@ export async function restoreSnapshot(
   account: AccountSession,
   folder: string,
   options: RestoreOptions = {},
-): Promise<{ stream: string; messages: number }> {
+): Promise<Restored> {
   for (let attempt = 1; ; attempt += 1) {
-    const { stream, messages, lastSeq, missing, createdBy } = await upload(account, folder, options).catch(
+    const { lastSeq, missing, createdBy, ...restored } = await upload(account, folder, options).catch(
       (error: unknown) => {
         // Limits or a placement can refuse the way over one replica, and still allow the stream itself.
         if ((options.replication ?? 'upload') === 'upload' || !isRefusal(error)) throw error;
         return upload(account, folder, { ...options, replication: 'upload' });
       },
     );
-    if (missing.length === 0) return { stream, messages };
+    if (missing.length === 0) return restored;
+    const { stream } = restored;
     const now = await retryDuringElection(null, () => readStream(account, stream)).catch(() => null);
     const isKept = now?.state.last_seq !== lastSeq || !(await discardRestore(account, stream, createdBy));
     if (isKept || attempt === MAX_ATTEMPTS) throw streamError('restore-lacks-consumers', { stream, missing, isKept });
@@ -114,7 +123,7 @@ async function upload(
     onUpload,
     onProgress,
   }: RestoreOptions,
-): Promise<{ stream: string; messages: number; lastSeq: number | undefined; missing: string[]; createdBy: number }> {
+): Promise<Restored & { lastSeq: number | undefined; missing: string[]; createdBy: number }> {
   const { file, bytes: total } = await readBackup(folder);
   const name = as ?? file.config.name;
   requireAssetName('stream', name);
@@ -200,7 +209,8 @@ async function upload(
     }
     const state = end?.['state'] as { messages?: number; last_seq?: number } | undefined;
     const messages = state?.messages ?? file.state.messages;
-    return { stream: name, messages, lastSeq: state?.last_seq, missing, createdBy };
+    const repeats = archived?.repeats.length ? { repeats: archived.repeats } : {};
+    return { stream: name, messages, ...repeats, lastSeq: state?.last_seq, missing, createdBy };
   } catch (error) {
     // Another client has taken the name during the upload, so that stream must not be deleted.
     if (isJetlabError(error, 'stream-exists')) throw error;

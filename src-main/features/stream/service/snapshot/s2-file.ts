@@ -1,4 +1,5 @@
 import { createReadStream } from 'node:fs';
+import { rename, rm, writeFile } from 'node:fs/promises';
 import { unpackBlock } from '#domain/bytes/snappy-block.ts';
 
 const IDENTIFIER = Buffer.from('\u00FF\u0006\0\0S2sTwO', 'latin1');
@@ -45,6 +46,11 @@ export class S2Reader {
     for (let left = count; left > 0; left -= MAX_BLOCK_BYTES) await this.take(Math.min(left, MAX_BLOCK_BYTES));
   }
 
+  /** Reads to the end of the file. @throws RangeError if it is cut off or damaged */
+  async skipRest(): Promise<void> {
+    while (!(await this.#blocks.next()).done);
+  }
+
   async [Symbol.asyncDispose](): Promise<void> {
     await this.#blocks.return(null);
   }
@@ -64,7 +70,35 @@ export async function* frameS2(parts: AsyncIterable<Buffer>): AsyncGenerator<Buf
   yield* plainChunks(Buffer.concat(held));
 }
 
+/** Replaces the first `length` uncompressed bytes of a file. The chunks after them are copied as they are. */
+export async function replaceStart(path: string, length: number, start: Buffer): Promise<void> {
+  async function* edited(): AsyncGenerator<Buffer> {
+    yield IDENTIFIER;
+    yield* plainChunks(start);
+    let left = length;
+    for await (const chunk of readChunks(path, undefined)) {
+      if (left <= 0) yield chunk;
+      else {
+        const bytes = unpack(chunk);
+        yield* plainChunks(bytes.subarray(left));
+        left -= bytes.length;
+      }
+    }
+  }
+  const rewritten = `${path}.new`;
+  try {
+    await writeFile(rewritten, edited(), { mode: 0o600 });
+    await rename(rewritten, path);
+  } finally {
+    await rm(rewritten, { force: true });
+  }
+}
+
 async function* unpackFile(path: string, signal: AbortSignal | undefined): AsyncGenerator<Buffer> {
+  for await (const chunk of readChunks(path, signal)) yield unpack(chunk);
+}
+
+async function* readChunks(path: string, signal: AbortSignal | undefined): AsyncGenerator<Buffer> {
   let packed: Buffer = Buffer.alloc(0);
   for await (const piece of createReadStream(path)) {
     signal?.throwIfAborted();
@@ -72,12 +106,18 @@ async function* unpackFile(path: string, signal: AbortSignal | undefined): Async
     while (packed.length >= HEAD_BYTES) {
       const end = HEAD_BYTES + packed.readUIntLE(1, 3);
       if (end > packed.length) break;
-      const body = packed.subarray(HEAD_BYTES + CHECKSUM_BYTES, end);
-      if (packed[0] === PLAIN) yield body;
-      if (packed[0] === COMPRESSED) yield Buffer.from(unpackBlock(body, MAX_BLOCK_BYTES, 's2').buffer);
+      yield packed.subarray(0, end);
       packed = packed.subarray(end);
     }
   }
+  if (packed.length > 0) throw new RangeError('the archive ends too early');
+}
+
+/** The uncompressed bytes of a chunk; none for an identifier or padding. */
+function unpack(chunk: Buffer): Buffer {
+  const body = chunk.subarray(HEAD_BYTES + CHECKSUM_BYTES);
+  if (chunk[0] === COMPRESSED) return Buffer.from(unpackBlock(body, MAX_BLOCK_BYTES, 's2').buffer);
+  return chunk[0] === PLAIN ? body : Buffer.alloc(0);
 }
 
 function* plainChunks(bytes: Buffer): Generator<Buffer> {

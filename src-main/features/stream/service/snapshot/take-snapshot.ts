@@ -1,12 +1,15 @@
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
-import { writeFile } from 'node:fs/promises';
+import { stat, writeFile } from 'node:fs/promises';
 import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node';
 import { retry } from '#broker/wait/index.ts';
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { streamError } from '../../model/errors.ts';
+import type { Repeats } from '../../model/restored.ts';
+import { readStream } from '../read-stream.ts';
 import type { BackupFile } from './backup-folder.ts';
+import { keepAcks } from './keep-acks.ts';
 import type { NewBackup } from './new-backup-folder.ts';
 
 /** The size of each chunk in which the server sends the snapshot. */
@@ -17,6 +20,20 @@ const SILENCE_MS = 10_000;
 /** How long to wait for a consumer to get a leader. An election takes up to 9 s. */
 const ELECTION_WAIT = { timeoutMs: 15_000, everyMs: 250 };
 
+/** How often to download a snapshot that arrives with a hole. */
+const MAX_ATTEMPTS = 3;
+/** The end of a chunk's reply subject: its size, and its number from 1. The last chunk has no reply subject. */
+const CHUNK_NUMBER = /\.\d+\.(\d+)$/;
+
+/** A part of the snapshot did not arrive. The message says how that showed. */
+class Hole extends Error {}
+
+export interface TakenSnapshot {
+  file: BackupFile;
+  bytes: number;
+  repeats: Repeats;
+}
+
 export interface SnapshotProgress {
   bytes: number;
   /** Size of the stream before compression. */
@@ -26,6 +43,11 @@ export interface SnapshotProgress {
 export interface TakeOptions {
   into: NewBackup;
   consumers: boolean;
+  /**
+   * Whether to ask the consumers of a cluster which messages are acked; `true` by default. It starts the ack wait of
+   * their unacked messages again, so turn it off where Jetlab must only read.
+   */
+  asksConsumers?: boolean;
   /** The subjects that the stream gets when it is restored. Defaults to its current subjects. */
   subjects?: string[] | undefined;
   signal?: AbortSignal;
@@ -34,10 +56,11 @@ export interface TakeOptions {
 
 /**
  * Takes the server's own snapshot of a stream, with the files of `nats stream backup`: backup.json (configuration and
- * state) and stream.tar.s2 (the unchanged data). After an error or a cancellation, deletes the incomplete files.
+ * state) and stream.tar.s2 (the data, with the acks that a cluster leaves out). After an error or a cancellation, deletes the incomplete files.
  *
  * The server answers STREAM.SNAPSHOT with the configuration and state. It then sends the data to an inbox in chunks,
- * and an empty message at the end. Jetlab acks each chunk when it has begun to write it to disk.
+ * and an empty message at the end. Jetlab acks each chunk when it has begun to write it to disk. It then
+ * reads the archive, and takes the snapshot again if a chunk or a message is missing.
  *
  * @throws JetlabError `backup-impossible` (memory), `transfer-stopped`, or what a request may throw
  */
@@ -45,10 +68,10 @@ export async function takeSnapshot(
   account: AccountSession,
   stream: string,
   options: TakeOptions,
-): Promise<{ file: BackupFile; bytes: number }> {
+): Promise<TakenSnapshot> {
   const { into } = options;
   try {
-    const taken = await retry(() => download(account, stream, options), lacksConsumerLeader, ELECTION_WAIT);
+    const taken = await retry(() => downloadWhole(account, stream, options), lacksConsumerLeader, ELECTION_WAIT);
     await writeFile(into.parts.description, `${JSON.stringify(taken.file, null, 2)}\n`);
     await into.keep();
     return taken;
@@ -66,11 +89,35 @@ function lacksConsumerLeader(error: unknown): boolean {
   return isJetlabError(error, 'transfer-stopped') && error.details.reason.includes('failed to get consumer state');
 }
 
+async function downloadWhole(account: AccountSession, stream: string, options: TakeOptions): Promise<TakenSnapshot> {
+  const { into, asksConsumers = true, signal } = options;
+  const what = `The backup of ${stream}`;
+  for (let attempt = 1; ; attempt += 1) {
+    try {
+      const file = await download(account, stream, options);
+      const archive = { stream, path: into.parts.data, lastSeq: Number(file.state['last_seq']) };
+      const { messages, repeats } = await keepAcks(account, archive, { asksConsumers, signal });
+      if (messages !== null && messages < file.state.messages) {
+        // Messages may have been deleted during the snapshot. Those that the stream still has must be in it.
+        const { state } = await readStream(account, stream);
+        const stored = state.messages - (state.last_seq - archive.lastSeq);
+        if (messages < stored) throw new Hole(`the server sent ${messages} of ${stored} messages`);
+        file.state.messages = messages;
+      }
+      return { file, bytes: (await stat(archive.path)).size, repeats };
+    } catch (error) {
+      if (signal?.aborted) throw stopped(what, 'it was cancelled');
+      if (!(error instanceof Hole || error instanceof RangeError)) throw error;
+      if (attempt === MAX_ATTEMPTS) throw stopped(what, error.message);
+    }
+  }
+}
+
 async function download(
   account: AccountSession,
   stream: string,
   { into, consumers, subjects, signal, onProgress }: TakeOptions,
-): Promise<{ file: BackupFile; bytes: number }> {
+): Promise<BackupFile> {
   const inbox = createInbox();
   let chunks: Chunks | undefined;
   try {
@@ -81,13 +128,13 @@ async function download(
     const file = { config: answer['config'], state: answer['state'] } as BackupFile;
     if (subjects !== undefined) file.config.subjects = subjects;
     const total = file.state.bytes;
-    const bytes = await chunks.writeTo(into.parts.data, {
+    await chunks.writeTo(into.parts.data, {
       total,
       what: `The backup of ${stream}`,
       signal,
       onProgress,
     });
-    return { file, bytes };
+    return file;
   } finally {
     chunks?.close();
   }
@@ -124,19 +171,21 @@ class Chunks {
       signal: AbortSignal | undefined;
       onProgress: TakeOptions['onProgress'];
     },
-  ): Promise<number> {
+  ): Promise<void> {
     const out = createWriteStream(path, { mode: 0o600 });
     const failed = once(out, 'error').then(([error]) => Promise.reject(error as Error));
     failed.catch(() => undefined);
     let bytes = 0;
     try {
-      for (;;) {
+      for (let number = 1; ; number += 1) {
         const message = await Promise.race([this.#next(options), failed]);
         if (message.data.length === 0) {
           const status = message.headers?.code ?? 0;
           if (status >= 400) throw stopped(options.what, message.headers?.description ?? `status ${status}`);
           break;
         }
+        if (Number(CHUNK_NUMBER.exec(message.reply ?? '')?.[1] ?? number) !== number)
+          throw new Hole('a part of the data did not arrive');
         bytes += message.data.length;
         if (!out.write(message.data)) await Promise.race([once(out, 'drain'), failed]);
         message.respond();
@@ -144,7 +193,6 @@ class Chunks {
       }
       out.end();
       await Promise.race([once(out, 'finish'), failed]);
-      return bytes;
     } finally {
       out.destroy();
     }
@@ -157,7 +205,7 @@ class Chunks {
       const message = this.#queue.shift();
       if (message !== undefined) return message;
       const wait = deadline - performance.now();
-      if (wait <= 0) throw stopped(what, 'the server stopped sending data');
+      if (wait <= 0) throw new Hole('the server stopped sending data');
       await new Promise<void>((resolve) => {
         const timer = setTimeout(resolve, Math.min(wait, 200));
         this.#wake = () => {

@@ -19,7 +19,7 @@ import { readBackup, requireArchive } from './backup-folder.ts';
 import { journalRestore } from './interrupted-restore.ts';
 import { newBackupFolder } from './new-backup-folder.ts';
 import { recordRestore } from './record-restore.ts';
-import { restoreSnapshot } from './restore-snapshot.ts';
+import { restoreSnapshot, type Restored } from './restore-snapshot.ts';
 import { replicationOn } from './scale-up.ts';
 import { takeSnapshot } from './take-snapshot.ts';
 
@@ -67,13 +67,15 @@ export class Transfers {
     });
     const id = this.#begin({ kind: 'backup', stream: options.name, folder }, async (signal, onProgress) => {
       using _entry = entry;
-      const { file } = await takeSnapshot(account, options.name, {
+      const { file, repeats } = await takeSnapshot(account, options.name, {
         into,
         consumers: options.consumers,
+        // A backup only reads, unless the servers are the lab's.
+        asksConsumers: this.#options.target.hold === undefined,
         signal,
         onProgress,
       });
-      return file.state.messages;
+      return { messages: file.state.messages, ...(repeats.length > 0 && { repeats }) };
     });
     return { id, folder };
   }
@@ -105,7 +107,8 @@ export class Transfers {
             onUpload: (upload) => note({ upload }),
           }),
         );
-      return (await recordRestore(listener, { stream: name, by: options.by }, restore)).messages;
+      const { stream: _, ...done } = await recordRestore(listener, { stream: name, by: options.by }, restore);
+      return done;
     });
     return { id, name };
   }
@@ -138,7 +141,10 @@ export class Transfers {
 
   #begin(
     what: Pick<Transfer, 'kind' | 'stream' | 'folder'>,
-    run: (signal: AbortSignal, onProgress: (p: { bytes: number; total: number }) => void) => Promise<number>,
+    run: (
+      signal: AbortSignal,
+      onProgress: (p: { bytes: number; total: number }) => void,
+    ) => Promise<Omit<Restored, 'stream'>>,
   ): string {
     const id = randomUUID();
     const stop = new AbortController();
@@ -159,7 +165,7 @@ export class Transfers {
         urgency,
       );
     void run(stop.signal, (progress) => change(progress, 'measure')).then(
-      (messages) => this.#end(id, change, { at: 'done', messages }),
+      (done) => this.#end(id, change, { at: 'done', ...done }),
       (error: unknown) => {
         const { message, help } = toErrorData(error, `stream.${what.kind}`);
         const isCancelled = stop.signal.aborted && !isJetlabError(error, 'restore-incomplete');
