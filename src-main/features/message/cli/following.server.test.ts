@@ -82,3 +82,25 @@ test('`--follow` starts again with a stream in memory that a restart has emptied
   following.interrupt();
   expect((await following.ended()).err).toContain('BRIEF has begun again at sequence 1.');
 });
+
+test('`--follow` shows or names each message of a work queue whose consumer acks at once', async () => {
+  await lab.json('stream', 'add', 'JOBS', '--subjects', 'jobs', '--retention', 'workqueue', '--replicas', '1');
+  await lab.json('consumer', 'add', 'JOBS', 'worker');
+  await using client = await connect({ port: lab.firstPort });
+  const worker = await jetstream(client).consumers.get('JOBS', 'worker');
+  const following = lab.start('messages', 'JOBS', '--follow', '--json');
+  await following.waitForOutput('Following JOBS');
+
+  for (let n = 0; n < 50; n += 1) {
+    await jetstream(client).publish('jobs', 'x');
+    await (await worker.next())?.ackAck();
+  }
+  await jetstream(client).publish('jobs', 'waits');
+
+  await following.waitForOutput('waits');
+  following.interrupt();
+  const { err } = await following.ended();
+  const missed = [...err.matchAll(/Missed (\d+) /g)].reduce((sum, [, count]) => sum + Number(count), 0);
+  expect(missed).toBeGreaterThan(0);
+  expect(missed + following.items().length).toBe(51);
+});

@@ -7,12 +7,14 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { Outage } from '#cli/outage.ts';
 import { isJetlabError, JetlabError, type ErrorData } from '#domain/errors.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatDateAndClock } from '#domain/text/elapsed.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
 import { messageError } from '../model/errors.ts';
 import type { WholeMessage } from '../model/message.ts';
 import { contentLines, textOf } from './format-payload.ts';
+import { Missed } from './missed.ts';
 
 const USUAL_LAST = 10;
 const PAGE = 500;
@@ -80,9 +82,8 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
         const { state, config } = await lab.host.call('stream.get', { name: stream });
         const range = await rangeOf(lab, stream, state, { ...(isWhole ? {} : { last: USUAL_LAST }), ...options });
         if (options.export !== undefined) return exportRange(lab, range, options.export);
-        if (options.follow && (config.retention === 'workqueue' || config.retention === 'interest'))
-          cli().out.remark(`${stream} deletes acked messages, so you miss those that a consumer acks at once.`);
-        if (options.follow) return follow(lab, cli(), range, state.last_ts);
+        const deletesAcked = config.retention === 'workqueue' || config.retention === 'interest';
+        if (options.follow) return follow(lab, cli(), range, { lastTime: state.last_ts, deletesAcked });
         if ((await print(lab, cli(), range)) === 0 && options.last !== 0)
           cli().out.remark(`${stream} has no such message.`);
       }),
@@ -148,13 +149,14 @@ async function rangeOf(
 /**
  * Prints the messages of a range, and returns how many it printed.
  *
- * @param onPrinted called with each printed message, so that the caller knows where to resume after a failed read
+ * @param onRead called before each message, so that the caller knows where to resume after a failed read. It returns
+ * whether to print the message
  */
 async function print(
   { host }: Lab,
   cli: Cli,
   { stream, filter, from, to }: Range,
-  onPrinted?: (message: WholeMessage) => void,
+  onRead: (message: WholeMessage) => boolean = () => true,
 ): Promise<number> {
   let [count, next] = [0, from];
   while (next <= to) {
@@ -165,10 +167,7 @@ async function print(
       limit: Math.min(PAGE, to - next + 1),
     });
     const wanted = messages.filter(({ seq }) => seq <= to);
-    for (const message of wanted) {
-      printMessage(cli, message);
-      onPrinted?.(message);
-    }
+    for (const message of wanted) if (onRead(message)) printMessage(cli, message);
     count += wanted.length;
     const last = messages.at(-1);
     if (last === undefined) break;
@@ -188,12 +187,18 @@ function printMessage({ out }: Cli, message: WholeMessage): void {
 
 /**
  * Prints a range and then new messages as they arrive, and continues after an election or a restart. It polls the
- * stream instead of creating a consumer, which would take messages from a work queue.
+ * stream instead of creating a consumer, which would take messages from a work queue. It names the new messages that
+ * the stream has deleted between two polls.
  *
  * @param lastTime when the stream stored its last message before the command began
  */
-async function follow(lab: Lab, cli: Cli, range: Range, lastTime: string): Promise<void> {
-  const { stream } = range;
+async function follow(
+  lab: Lab,
+  cli: Cli,
+  range: Range,
+  { lastTime, deletesAcked }: { lastTime: string; deletesAcked: boolean },
+): Promise<void> {
+  const { stream, filter } = range;
   let isOver = false;
   void cli.interrupt.requested().then(() => (isOver = true));
   const outage = new Outage(cli);
@@ -201,8 +206,23 @@ async function follow(lab: Lab, cli: Cli, range: Range, lastTime: string): Promi
     (await lab.host.call('message.read', { stream, filter, seq, limit: 1 })).messages[0];
   let [from, seenAt] = [range.from, Date.parse(lastTime)];
   let [isLive, mayBeNew] = [false, false];
-  const onPrinted = ({ seq, time }: WholeMessage): void => {
+  const missed = new Missed();
+  /** The sequences up to this one were given out before the command began. */
+  let before = range.to;
+  /** A read with a filter cannot tell a deleted message from one on another subject. */
+  const readFilter = () => (deletesAcked && isLive ? null : filter);
+  const skipTo = (seq: number): void => {
+    missed.add(Math.max(from, before + 1), seq - 1);
+    from = Math.max(from, seq);
+  };
+  const onRead = ({ seq, time, subject }: WholeMessage): boolean => {
+    if (readFilter() === null) skipTo(seq);
     [from, seenAt] = [seq + 1, Math.max(seenAt, Date.parse(time))];
+    return filter === null || subjectMatches(subject, filter);
+  };
+  const remarkMissed = (): void => {
+    const sentence = missed.take(stream, filter);
+    if (sentence !== null) cli.out.remark(sentence);
   };
   while (!isOver) {
     try {
@@ -212,18 +232,28 @@ async function follow(lab: Lab, cli: Cli, range: Range, lastTime: string): Promi
       if (oldest !== undefined) mayBeNew = false;
       if (oldest !== undefined && oldest.seq < from && Date.parse(oldest.time) > seenAt) {
         cli.out.remark(`${stream} has begun again at sequence ${oldest.seq}.`);
-        from = oldest.seq;
+        [from, before] = [oldest.seq, 0];
       }
-      const first = (await firstFrom(from, range.filter))?.seq;
+      // The state is read first, so that no message up to its last sequence can be stored after the read below.
+      const state = isLive ? (await lab.host.call('stream.get', { name: stream })).state : null;
+      const first = (await firstFrom(from, readFilter()))?.seq;
+      if (state !== null && readFilter() === null) skipTo(first ?? state.last_seq + 1);
+      else if (state !== null) {
+        skipTo(Math.min(state.first_seq, first ?? Infinity));
+        from = Math.max(from, first ?? state.last_seq + 1);
+      }
+      remarkMissed();
       outage.end();
       if (!isLive && (first ?? Infinity) > range.to) {
         isLive = true;
         cli.out.remark(`Following ${stream}. Press Ctrl C to stop.`);
+        continue;
       }
       if (first !== undefined) {
         // Ends each round at a fixed sequence, so that Ctrl C works however fast messages arrive.
         const to = Math.min(first + 20 * PAGE, isLive ? Infinity : range.to);
-        await print(lab, cli, { ...range, from: first, to }, onPrinted);
+        await print(lab, cli, { stream, filter: readFilter(), from: first, to }, onRead);
+        remarkMissed();
         if (from > to || !isLive) continue;
       }
     } catch (error) {
