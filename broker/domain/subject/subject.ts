@@ -80,6 +80,11 @@ export function subjectMatches(literal: string, pattern: string): boolean {
   return tokens.length === wanted.length;
 }
 
+/** Whether a consumer or a copy with these filters takes the literal subject. Without filters, it takes all. */
+export function matchesFilters(literal: string, filters: readonly string[]): boolean {
+  return filters.length === 0 || filters.some((filter) => subjectMatches(literal, filter));
+}
+
 /**
  * Whether some literal subject matches both patterns (the server's SubjectsCollide). The server refuses such a pair as
  * subjects of streams, with 10065. This copies a quirk of the server: if both have wildcards, any token that begins

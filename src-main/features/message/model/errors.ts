@@ -1,4 +1,5 @@
 import { defineErrors } from '#domain/errors.ts';
+import { formatCount } from '#domain/text/count.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 
 const keptLabels = {
@@ -39,6 +40,14 @@ const catalogue = {
   'search-failed': (d: { stream: string; reason: string }) => ({
     message: `The search of ${d.stream} did not finish. ${d.reason}`,
     help: 'Search again when the stream has a leader.',
+  }),
+  'read-incomplete': (d: { stream: string; counts?: { read: number; stored: number } }) => ({
+    message: d.counts
+      ? `Jetlab could read only ${formatCount(d.counts.read)} of at least ${formatCount(d.counts.stored)} messages of ${d.stream}.`
+      : `Jetlab could not read all messages of ${d.stream}: answers of the server were lost again and again.`,
+    help: d.counts
+      ? 'A replica may be damaged or behind. Look at the logs of the servers, and try again.'
+      : 'Check the connection and the load of the servers, and try again.',
   }),
   'export-cancelled': (d: { stream: string }) => ({
     message: `The export of ${d.stream} was cancelled in a window.`,

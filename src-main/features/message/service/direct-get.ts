@@ -11,6 +11,7 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
+import { messageError } from '../model/errors.ts';
 import { readFromLeader } from './leader-get.ts';
 import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
 
@@ -48,6 +49,8 @@ const SILENCE_MS = 5_000;
  * may respond, and a response from the mirror is discarded.
  */
 const TRIES = 3;
+/** How often in a row a batch may lose its first message. */
+const MAX_HOLES = 5;
 
 /**
  * Reads messages with a direct get (ADR-31, DIRECT.GET). Send all direct reads through this function, because it checks
@@ -55,11 +58,12 @@ const TRIES = 3;
  * because a mirror may be filtered or behind. A "not found" response does not name its sender, so the leader is asked
  * to confirm it.
  *
- * If a server fails in the middle of a batch, the read ends early with `pending: null`.
+ * `take` gets each message once, in order, and without a hole. If an answer of a batch is lost or late, or the server
+ * fails in the middle of it, the rest is requested again.
  *
  * @param first the nodes to ask first
  * @throws JetlabError `no-leader` if nobody responds, because `allow_direct` is off or no replica is running;
- * `server-timeout`, `server-refused`, `no-server`
+ * `server-timeout`, `server-refused`, `no-server`, `read-incomplete`
  */
 export async function readDirectly(
   servers: Servers,
@@ -68,8 +72,31 @@ export async function readDirectly(
   take: (answer: DirectAnswer) => void,
   options: DirectOptions & { first?: readonly (NodeName | null)[] } = {},
 ): Promise<DirectRead> {
+  let [rest, { batch }] = [query, options];
+  for (let holes = 1; holes <= MAX_HOLES; holes += 1) {
+    const read = await readOnce(servers, stream, rest, take, { ...options, ...(batch && { batch }) });
+    if (!('at' in read)) return read;
+    if (batch === undefined || read.count === 0) continue;
+    // Only the end marker is missing.
+    if (read.count >= batch.count) return { pending: null, by: 'replica', server: read.server, isSure: true };
+    rest = { seq: read.lastSeq + 1, ...(query.next_by_subj !== undefined && { next_by_subj: query.next_by_subj }) };
+    batch = { ...batch, count: batch.count - read.count };
+    holes = 0;
+  }
+  throw messageError('read-incomplete', { stream });
+}
+
+async function readOnce(
+  servers: Servers,
+  stream: string,
+  query: DirectQuery,
+  take: (answer: DirectAnswer) => void,
+  options: DirectOptions & { first?: readonly (NodeName | null)[] },
+): Promise<DirectRead | (Cut & { server: string })> {
   let connections: NatsConnection[] = servers.all(`messages of ${stream}`, options.first);
   let isEmpty = false;
+  // With no other server to ask, a batch that gets no answer is requested once more.
+  let mayRepeat = connections.length === 1 && (options.batch?.count ?? 1) > 1;
   for (let tries = TRIES * connections.length; tries > 0 && !isEmpty; tries -= 1) {
     const [connection, ...others] = connections;
     if (connection === undefined) break;
@@ -78,12 +105,14 @@ export async function readDirectly(
     try {
       const answer = await ask({ connection, isLive }, stream, query, take, options);
       if (answer.at === 'read') return { pending: answer.pending, by: 'replica', server, isSure: true };
+      if (answer.at === 'cut') return { ...answer, server };
       isEmpty = answer.at === 'nothing';
       connections = [...others, connection];
     } catch (error) {
       const isLost = isJetlabError(error, 'server-timeout') || isJetlabError(error, 'server-disconnected');
-      if (!isLost || others.length === 0) throw error;
-      connections = others;
+      if (!isLost || (others.length === 0 && !mayRepeat)) throw error;
+      if (others.length > 0) connections = others;
+      mayRepeat = false;
     }
   }
   // Fall back to the leader. If the caller asked for a batch, add `next_by_subj`, so that this single read skips
@@ -98,7 +127,9 @@ export async function readDirectly(
   return { pending: found === null ? 0 : null, by: 'leader', server: null, isSure: true };
 }
 
-type Answered = { at: 'read'; pending: number | null } | { at: 'mirror' | 'nothing' };
+/** A batch that is whole only up to `lastSeq`, its message number `count`. */
+type Cut = { at: 'cut'; count: number; lastSeq: number };
+type Answered = Cut | { at: 'read'; pending: number | null } | { at: 'mirror' | 'nothing' };
 
 function ask(
   { connection, isLive }: { connection: NatsConnection; isLive: () => boolean },
@@ -111,33 +142,43 @@ function ask(
   // The caller tries several connections in turn, and this one may have closed meanwhile.
   if (connection.isClosed() || connection.isDraining())
     return Promise.reject(natsError('server-disconnected', context));
-  const { promise, resolve, reject } = Promise.withResolvers<Answered>();
-  let count = 0;
+  const { promise, resolve: settle, reject } = Promise.withResolvers<Answered>();
+  let [count, lastSeq, isOver] = [0, 0, false];
+  const resolve = (answered: Answered): void => {
+    isOver = true;
+    settle(answered);
+  };
+  const cut = (): void => resolve({ at: 'cut', count, lastSeq });
+  // Each answer of a batch, the end marker too, names the sequence of the message before it, or 0.
+  const follows = (headers: MsgHdrs | undefined): boolean => Number(headers?.last('Nats-Last-Sequence')) === lastSeq;
   let lastReceivedAt = performance.now();
   const fail = (error: unknown): void => {
-    if (count > 0) resolve({ at: 'read', pending: null });
-    else reject(translateClientError(error, context));
+    if (count > 0) return cut();
+    isOver = true;
+    reject(translateClientError(error, context));
   };
   const inbox = createInbox();
   const subscription = connection.subscribe(inbox, {
     callback(error, message) {
+      if (isOver) return;
       if (error) return fail(error);
       lastReceivedAt = performance.now();
-      // After the first message, skip parsing the headers, which is the slowest part. A response with a payload must be
-      // a stored message, because a status response never has one.
-      if (count > 0 && message.data.length > 0) return take(message);
       const { headers } = message;
       // Recognise a stored message by its `Nats-Sequence` header, not by the lack of a status, because a stored message
       // can have a status header of its own.
       if (headers?.has('Nats-Sequence')) {
         if (count === 0 && headers.last('Nats-Stream') !== stream) return resolve({ at: 'mirror' });
+        const isBatch = batch !== undefined && headers.has('Nats-Num-Pending');
+        if (isBatch && !follows(headers)) return cut();
         count += 1;
+        lastSeq = Number(headers.last('Nats-Sequence'));
         take(message);
-        if (batch === undefined || !headers.has('Nats-Num-Pending')) resolve({ at: 'read', pending: null });
+        if (!isBatch) resolve({ at: 'read', pending: null });
         return;
       }
       const code = headers?.code ?? 0;
-      if (code === 204 && count > 0) resolve({ at: 'read', pending: Number(headers?.last('Nats-Num-Pending')) });
+      if (code === 204 && !follows(headers)) cut();
+      else if (code === 204 && count > 0) resolve({ at: 'read', pending: Number(headers?.last('Nats-Num-Pending')) });
       else if (code === 204 || code === 404) resolve({ at: 'nothing' });
       else if (code === 503) fail(natsError('no-leader', { asset: stream }));
       else {

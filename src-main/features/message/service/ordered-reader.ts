@@ -75,6 +75,11 @@ export class OrderedReader {
   /** The first sequence that the reader has not seen; `null` before the first message. */
   #next: number | null = null;
   #created: string | null = null;
+  /**
+   * Whether the list of the last message of each subject is still being read. A consumer that replaces a lost one then
+   * begins that list again, because from a start sequence it would also deliver the older messages of each subject.
+   */
+  #isListing = false;
 
   constructor(options: ReaderOptions) {
     this.#options = options;
@@ -127,6 +132,7 @@ export class OrderedReader {
     // message, its replacement starts from there and misses nothing.
     if (isFirst && from === 'new') this.#next = lastSeq + 1;
     if (isAnew) this.#next = from === 'last-per-subject' ? null : 1;
+    if (isFirst || isAnew) this.#isListing = from === 'last-per-subject';
     const missed =
       !isFirst && !isAnew && this.#next !== null && firstSeq > this.#next
         ? { from: this.#next, to: firstSeq - 1 }
@@ -146,7 +152,7 @@ export class OrderedReader {
       num_replicas: 1,
       inactive_threshold: 10e9,
       ...(headersOnly ? { headers_only: true } : {}),
-      ...(this.#next === null
+      ...(this.#next === null || this.#isListing
         ? { deliver_policy: POLICIES[from] }
         : { deliver_policy: 'by_start_sequence', opt_start_seq: this.#next }),
     };
@@ -163,6 +169,7 @@ export class OrderedReader {
         : null;
     const pending = typeof made['num_pending'] === 'number' ? made['num_pending'] : 0;
     const how = isFirst ? 'first' : isAnew ? 'anew' : 'resumed';
+    if (pending === 0) this.#isListing = false;
     this.#options.onOpen({ pending, node, how, reason, missed });
     if (from === 'last' && pending === 0) this.#next ??= lastSeq + 1;
 
@@ -209,11 +216,19 @@ export class OrderedReader {
       life.control(message);
       return;
     }
-    if (ack.consumerSeq !== life.delivered + 1) {
+    // A list that began again may lose messages before the first new one, because the reader has seen them.
+    const next = this.#isListing ? (this.#next ?? 0) : 0;
+    if (ack.consumerSeq !== life.delivered + 1 && ack.streamSeq > next) {
       life.end(`message ${life.delivered + 1} did not arrive`);
       return;
     }
     life.delivered = ack.consumerSeq;
+    if (ack.pending === 0) this.#isListing = false;
+    if (ack.streamSeq < next) {
+      // The rest of the list was deleted. The next consumer reports that nothing is pending.
+      if (ack.pending === 0) life.end('the list is complete');
+      return;
+    }
     this.#next = ack.streamSeq + 1;
     this.#options.onMessage({
       subject: message.subject,

@@ -1,4 +1,7 @@
+import { matchesFilters } from '#domain/subject/subject.ts';
+import { formatCountOf } from '#domain/text/count.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { createConsumer, listConsumers, nameOf } from '#features/stream/service/consumer-requests.ts';
@@ -15,6 +18,11 @@ export interface CopiedConsumer {
    * the messages are copied.
    */
   floorInLab: number;
+  /** How far the original consumer has delivered, and for how many acks it waits. */
+  delivered: number;
+  unacked: number;
+  /** How many of the copied messages the original consumer has delivered above its ack floor. */
+  aboveFloor: number;
 }
 
 /**
@@ -38,7 +46,14 @@ export async function copyConsumers(
     try {
       await createConsumer(lab, name, fitted);
       state.consumers += 1;
-      copied.push({ config: fitted, ackFloor, floorInLab: 0 });
+      copied.push({
+        config: fitted,
+        ackFloor,
+        floorInLab: 0,
+        delivered: position.delivered.stream_seq,
+        unacked: position.num_ack_pending,
+        aboveFloor: 0,
+      });
     } catch (error) {
       addProblem(state, `Consumer ${nameOf(config)}: ${toErrorData(error, 'copy.start').message}`);
     }
@@ -46,9 +61,19 @@ export async function copyConsumers(
   return copied;
 }
 
+/** Updates a consumer's position for a message that the lab has stored. */
+export function noteCopied(
+  consumer: CopiedConsumer,
+  { seq, subject }: { seq: number; subject: string },
+  seqInLab: number,
+): void {
+  if (seq <= consumer.ackFloor) consumer.floorInLab = Math.max(consumer.floorInLab, seqInLab);
+  else if (seq <= consumer.delivered && matchesFilters(subject, filtersOf(consumer.config))) consumer.aboveFloor += 1;
+}
+
 /**
- * Moves each copied consumer past the messages that the original consumer has acked. Records a problem for each
- * consumer that cannot be moved.
+ * Moves each copied consumer past the ack floor of the original. Records a problem for each consumer that cannot be
+ * moved, or that has later acks: the servers do not list those, and a copy may only read.
  */
 export async function restorePositions(
   { config: stream, state }: Copying,
@@ -58,9 +83,15 @@ export async function restorePositions(
   // A work queue holds only unacked messages, so its consumers already start at the right position.
   if (stream.retention === 'workqueue') return;
   const isCopyOfOthers = Boolean(stream.mirror) || (stream.sources ?? []).length > 0;
-  for (const { config, ackFloor, floorInLab } of consumers.filter((consumer) => consumer.ackFloor > 0)) {
+  for (const { config, ackFloor, floorInLab, delivered, unacked, aboveFloor } of consumers) {
     const name = nameOf(config);
     const report = (text: string): void => addProblem(state, `Consumer ${name} ${text}`);
+    // A partial copy may lack the unacked messages.
+    const acked =
+      state.copied < state.messages ? Math.min(aboveFloor, delivered - ackFloor - unacked) : aboveFloor - unacked;
+    if (acked > 0 && config.ack_policy === 'explicit')
+      report(`gets up to ${formatCountOf(acked, 'acked message')} again, because it goes on after its ack floor.`);
+    if (ackFloor === 0) continue;
     if (isCopyOfOthers) {
       report(`begins at the first message, not after ${ackFloor}: the lab fills this stream in its own order.`);
       continue;

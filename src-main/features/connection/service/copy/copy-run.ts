@@ -9,7 +9,7 @@ import { updateStream } from '#features/stream/service/update-stream.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { CopiedStream, CopyJob, CopyPlan } from '../../model/copy.ts';
-import { copyConsumers, restorePositions } from './copy-consumers.ts';
+import { copyConsumers, noteCopied, restorePositions } from './copy-consumers.ts';
 import { addProblem, copyMessages } from './copy-stream.ts';
 import { labConfig, whileCopied } from './lab-config.ts';
 import type { Mask } from './mask.ts';
@@ -82,9 +82,8 @@ export class CopyRun {
     const copying = { ...this.#options, origin, config, prefix, max, state, notify };
     try {
       const consumers = plan.consumers ? await copyConsumers(copying, lab.run.account) : [];
-      await copyMessages(copying, (seq, seqInLab) => {
-        for (const consumer of consumers)
-          if (seq <= consumer.ackFloor) consumer.floorInLab = Math.max(consumer.floorInLab, seqInLab);
+      await copyMessages(copying, (message, seqInLab) => {
+        for (const consumer of consumers) noteCopied(consumer, message, seqInLab);
       });
       if (plan.fromStart !== true) await restorePositions(copying, consumers, lab.run.account);
     } finally {

@@ -4,7 +4,7 @@ import { headersOf } from '#features/message/service/publish/outgoing.ts';
 import { publishOne, type PublishTo } from '#features/message/service/publish/publish-one.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import { isActing, takes } from '#features/message/service/transfer/check-file.ts';
-import { readRange } from '#features/message/service/transfer/read-stream.ts';
+import { readWholeRange } from '#features/message/service/transfer/read-stream.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { CopiedStream, CopyPlan, LeftOut } from '../../model/copy.ts';
@@ -36,8 +36,8 @@ export function addProblem({ problems }: CopiedStream, text: string): void {
   if (problems.length < MAX_PROBLEMS) problems.push(text);
 }
 
-/** Called for each stored message, with its sequence in the origin and in the lab. */
-type OnCopied = (seq: number, seqInLab: number) => void;
+/** Called for each stored message, with its sequence in the lab. */
+type OnCopied = (message: Pick<StoredMessage, 'seq' | 'subject'>, seqInLab: number) => void;
 
 /** Copies the messages of a stream, and counts each as copied, or as skipped with a reason. */
 export async function copyMessages(options: Copying, onCopied: OnCopied): Promise<void> {
@@ -47,8 +47,7 @@ export async function copyMessages(options: Copying, onCopied: OnCopied): Promis
   let read = 0;
   try {
     const range = await wantedRange(source, origin, options.plan, options.max);
-    if (range.from > range.to) return;
-    for await (const messages of readRange(source, range, signal)) {
+    for await (const messages of range.from > range.to ? [] : readWholeRange(source, range, signal)) {
       for (const message of messages) {
         if (signal.aborted) return;
         read += 1;
@@ -57,9 +56,9 @@ export async function copyMessages(options: Copying, onCopied: OnCopied): Promis
       }
       notify();
     }
+    leave(state, 'unwanted', Math.max(0, state.messages - read));
   } finally {
     await waiting.empty();
-    if (!signal.aborted) leave(state, 'unwanted', Math.max(0, state.messages - read));
     notify();
   }
 }
@@ -88,7 +87,7 @@ function send(
   void publishOne(outgoing, to).then((result) => {
     waiting.leave(payload.length);
     if (result.at === 'acked' && !result.ack.duplicate) {
-      onCopied(seq, result.ack.seq);
+      onCopied({ seq, subject }, result.ack.seq);
       if (headers.some(([name]) => name.toLowerCase() === 'nats-schedule'))
         addProblem(state, `The schedule on ${subject} was copied as a plain message. It does not fire in the lab.`);
       state.copied += 1;

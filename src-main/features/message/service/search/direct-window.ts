@@ -15,8 +15,7 @@ interface Judged {
 }
 
 /**
- * Searches a range of sequences with direct gets, in several batches if the messages are large. Parsing headers is
- * slower than checking most payloads, so it is done only where needed: for matches, and at the end of a batch.
+ * Searches a range of sequences with direct gets, in several batches if the messages are large.
  */
 export async function readDirectWindow(
   servers: Servers,

@@ -16,6 +16,8 @@ export interface SearchTask {
   stream: string;
   query: SearchQuery;
   from: number;
+  /** Where the search began, and how many messages it has checked before `from`. They differ if it is continued. */
+  begun: { from: number; scanned: number };
   /** The last sequence to search. Newer messages are ignored. */
   to: number;
   /**

@@ -1,5 +1,6 @@
 import type { MessageRow } from '../../model/message.ts';
 import { messageRow } from '../message-row.ts';
+import { requireWhole } from '../require-whole.ts';
 import type { Servers } from '../stored-message.ts';
 import { readDirectWindow } from './direct-window.ts';
 import { readLeaderWindow } from './leader-window.ts';
@@ -20,6 +21,8 @@ type Progress = Extract<SearchEvent, { at: 'progress' }>;
  * messages, three at a time, and reports its progress every 200 ms.
  *
  * The results of the ranges are counted in order, so `nextSeq` is exact: every message before it was checked once.
+ *
+ * @throws JetlabError `read-incomplete` if the stream has more messages than were checked
  */
 export async function scanStream(
   servers: Servers,
@@ -64,6 +67,9 @@ export async function scanStream(
     rows = [];
   }
   if (rows.length > 0 || signal.aborted) notify({ at: 'progress', ...reported, rows });
+  if (signal.aborted) return;
+  const range = { stream: task.stream, subject: task.query.filter, from: task.begun.from, to: task.to };
+  await requireWhole(servers, range, task.begun.scanned + reported.scanned);
 }
 
 const DIRECT: { read: ReadWindow; messages: number } = { read: readDirectWindow, messages: 5_000 };

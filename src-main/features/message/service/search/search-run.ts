@@ -14,7 +14,7 @@ const THREAD_MEMORY_MB = 1_024;
 export class SearchRun {
   readonly state: Cell<SearchState>;
   readonly #entry: string;
-  readonly #task: Omit<SearchTask, 'from' | 'maxRows' | keyof SearchAccess>;
+  readonly #task: Omit<SearchTask, 'begun' | 'maxRows' | keyof SearchAccess>;
   #worker: WorkerThread<'stop', SearchEvent> | null = null;
   /**
    * The counts up to the last time that this search was stopped. A continued search runs in a new thread, whose counts
@@ -27,10 +27,10 @@ export class SearchRun {
   constructor(options: {
     id: string;
     entry: string;
-    task: Omit<SearchTask, 'maxRows' | keyof SearchAccess>;
+    task: Omit<SearchTask, 'begun' | 'maxRows' | keyof SearchAccess>;
     total: number;
   }) {
-    const { from, ...task } = options.task;
+    const { task } = options;
     this.#entry = options.entry;
     this.#task = task;
     this.state = new Cell<SearchState>({
@@ -44,7 +44,7 @@ export class SearchRun {
       unjudged: 0,
       perSecond: 0,
       total: options.total,
-      nextSeq: from,
+      nextSeq: task.from,
       rows: [],
     });
   }
@@ -59,6 +59,7 @@ export class SearchRun {
       ...this.#task,
       ...access,
       from: value.nextSeq,
+      begun: { from: this.#task.from, scanned: value.scanned },
       maxRows: MAX_ROWS - value.rows.length,
     };
     this.#worker = new WorkerThread({

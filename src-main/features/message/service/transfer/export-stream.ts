@@ -3,8 +3,9 @@ import { createWriteStream } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { CSV_BOM } from '#domain/text/csv.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
+import type { Range } from '../require-whole.ts';
 import { CSV_HEAD, writeCsv, writeLine } from './message-line.ts';
-import { readRange, type Range } from './read-stream.ts';
+import { readWholeRange } from './read-stream.ts';
 import type { Job } from './transfer-job.ts';
 
 /** How many characters to write at once. Writing a whole batch as one string is slower. */
@@ -30,7 +31,7 @@ export async function exportStream(
   };
   try {
     if (options.format === 'csv') await write(`${CSV_BOM}${CSV_HEAD}\n`);
-    for await (const messages of readRange(account, options, job.signal)) {
+    for await (const messages of readWholeRange(account, options, job.signal)) {
       if (job.signal.aborted) break;
       let text = '';
       for (const message of messages) {

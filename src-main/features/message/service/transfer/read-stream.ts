@@ -4,6 +4,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { readBatch, type Batch } from '../direct-get.ts';
 import { readFromLeader } from '../leader-get.ts';
+import { requireWhole, type Range } from '../require-whole.ts';
 import type { DirectQuery, StoredMessage } from '../stored-message.ts';
 
 const BATCH = 1_000;
@@ -12,12 +13,18 @@ const BATCH_BYTES = 8 * 1024 * 1024;
 const LANES = 32;
 const SILENCE_MS = 20_000;
 
-export interface Range {
-  stream: string;
-  subject: string | null;
-  /** First and last sequence, both included. */
-  from: number;
-  to: number;
+/** Like `readRange`, and then compares the number of messages with the stream's. @throws JetlabError `read-incomplete` */
+export async function* readWholeRange(
+  account: AccountSession,
+  range: Range,
+  signal: AbortSignal | null = null,
+): AsyncGenerator<StoredMessage[]> {
+  let read = 0;
+  for await (const messages of readRange(account, range, signal)) {
+    read += messages.length;
+    yield messages;
+  }
+  await requireWhole(account, range, read);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { matchesFilters } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ConsumerDetail } from '../../model/consumer.ts';
@@ -45,8 +45,7 @@ export async function keepAcks(
     onMessage(seq, subject) {
       for (const { archived, live, filters, delivered } of rewound) {
         if (seq <= archived.state.ack_floor.stream_seq || seq > (live?.delivered.stream_seq ?? lastSeq)) continue;
-        if (filters.length === 0 || filters.some((filter) => subjectMatches(subject.toString(), filter)))
-          delivered.push(seq);
+        if (matchesFilters(subject.toString(), filters)) delivered.push(seq);
       }
     },
   });
