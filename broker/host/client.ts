@@ -9,7 +9,7 @@ import { labError } from '#domain/lab/errors.ts';
 import type { Refusal } from '#domain/lab/listeners.ts';
 import type { LogLine } from '#domain/lab/node.ts';
 import { forkNode } from '../forked/forked-process.ts';
-import type { ClientListeners, LinkMode, LinkSpec, LinkStats } from '../link/index.ts';
+import type { ClientListeners, LinkMode, LinkSpec, LinkStats, PortLogin } from '../link/index.ts';
 import type { ObservedPublish } from '../program/index.ts';
 import type { ServerSignal } from '../server/server-signal.ts';
 import { CallClient } from './call-client.ts';
@@ -45,6 +45,8 @@ export interface BrokerHost {
   setLinkMode(id: string, mode: LinkMode): Promise<void>;
   /** Replaces the ports of a client link. @throws JetlabError `port-in-use`, `address-not-local` */
   setListeners(id: string, listeners: ClientListeners): Promise<void>;
+  /** Opens ports that log their clients in, and stops serving all others. Returns the ports of each login. */
+  setLoginPorts(logins: PortLogin[]): Promise<number[][]>;
   /** While blocked, every client link resets its connections, on all of its ports and whatever its mode. */
   setClientsBlocked(isBlocked: boolean): Promise<void>;
   /** Calls the listener whenever a link refuses a client. Returns a function that unsubscribes. */
@@ -166,6 +168,10 @@ class BrokerHostClient implements BrokerHost {
 
   async setListeners(link: string, listeners: ClientListeners): Promise<void> {
     await this.#ask({ do: 'set-listeners', link, listeners });
+  }
+
+  async setLoginPorts(logins: PortLogin[]): Promise<number[][]> {
+    return (await this.#ask({ do: 'set-login-ports', logins })) as number[][];
   }
 
   async setClientsBlocked(isBlocked: boolean): Promise<void> {

@@ -1,5 +1,13 @@
 import type { Refusal } from '#domain/lab/listeners.ts';
-import { Buckets, Link, type ClientListeners, type LinkMode, type LinkSpec, type LinkStats } from '../link/index.ts';
+import {
+  Buckets,
+  Link,
+  LoginPorts,
+  type ClientListeners,
+  type LinkMode,
+  type LinkSpec,
+  type LinkStats,
+} from '../link/index.ts';
 import { ObservedPrograms } from '../program/observed-programs.ts';
 import { SiteTimeouts } from './site-timeouts.ts';
 
@@ -10,6 +18,7 @@ import { SiteTimeouts } from './site-timeouts.ts';
 export class OwnedLinks {
   readonly programs = new ObservedPrograms();
   readonly siteTimeouts = new SiteTimeouts();
+  readonly loginPorts = new LoginPorts();
   readonly #links = new Map<string, Link>();
   readonly #lines = new Buckets();
   readonly #onRefusal: (refusal: Refusal) => void;
@@ -56,6 +65,7 @@ export class OwnedLinks {
       this.#links.delete(id);
       this.siteTimeouts.remove(id);
     }
+    if (this.#links.size === 0) await this.loginPorts.close();
     await Promise.all(links.map((link) => link.close()));
   }
 
@@ -74,7 +84,10 @@ export class OwnedLinks {
     const node = spec.id.replace('client-', '');
     const link = await Link.open(spec, {
       lines: this.#lines,
-      onClient: (...reported) => this.programs.add(node, ...reported),
+      onClient: (connection, connectInfo) => {
+        connection.relayed = this.loginPorts.behind(connection.dialed);
+        this.programs.add(node, connection, connectInfo);
+      },
       onRefusal: this.#onRefusal,
     });
     if (spec.kind === 'client') link.setBlocked(this.#areClientsBlocked);

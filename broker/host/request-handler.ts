@@ -38,6 +38,8 @@ export class RequestHandler {
       case 'set-listeners':
         await links.setListeners(request.link, request.listeners);
         return null;
+      case 'set-login-ports':
+        return links.loginPorts.set(request.logins);
       case 'set-clients-blocked':
         links.setClientsBlocked(request.isBlocked);
         return null;

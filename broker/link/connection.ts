@@ -1,5 +1,6 @@
 import type { Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
+import type { Dialed } from '../process/socket-owner.ts';
 import { dialTarget, type Dial, type DialTimeouts } from './dial-target.ts';
 import { readEarly, type EarlyBytes } from './early-bytes.ts';
 import { Flow, type Tap } from './flow.ts';
@@ -36,6 +37,8 @@ export class Connection {
    * for `writeToServer`, until that is called with `isLast`.
    */
   onLeaving: () => boolean = () => false;
+  /** The program's own socket, if the dialer is a login port that relays it. */
+  relayed: Dialed | null = null;
   readonly #targetPort: number;
   readonly #timeouts: DialTimeouts;
   readonly #dialer: Socket;
@@ -99,9 +102,9 @@ export class Connection {
   }
 
   /** The ports at both ends of the socket that the dialer has opened; `null` once that is closed. */
-  get dialed(): { from: number; to: number } | null {
+  get dialed(): Dialed | null {
     const { remotePort: from, localPort: to } = this.#dialer;
-    return from === undefined || to === undefined ? null : { from, to };
+    return from === undefined || to === undefined ? null : (this.relayed ?? { from, to });
   }
 
   /** Writes to the server in place of a dialer that has left. */

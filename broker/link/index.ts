@@ -6,6 +6,7 @@ export { parseJson, type ConnectInfo } from './connect-info.ts';
 export { FrameFilter, type FrameAction } from './frame-filter.ts';
 export { CHECKED_ORIGIN, type Admission } from './handshake/handshake.ts';
 export { Link, type ClientListeners } from './link.ts';
+export { LoginPorts, type PortLogin } from './login-ports.ts';
 export type { MakeStage, Sink, Stage } from './stage.ts';
 export { websocketReader } from './websocket-reader.ts';
 export { Buckets } from './stages-for.ts';

@@ -2,7 +2,7 @@ import { ConfiguredServer } from '#broker/testing/index.ts';
 import { expect, test } from '../../fixtures.ts';
 import { CanvasPage } from '../../pages/canvas-page.ts';
 
-test('a window on other servers says that Play runs on the lab, and shows the login for an own program', async ({
+test('a window on other servers says that Play runs on the lab, and shows the address for an own program', async ({
   app,
   lab,
 }) => {
@@ -27,7 +27,7 @@ test('a window on other servers says that Play runs on the lab, and shows the lo
   await expect(page.getByRole('button', { name: /Kill/ })).toHaveCount(0);
   await canvas.box('Service web').click();
   await button('Use my own program').click();
-  await expect(page.getByText(/lands in the lab’s own account/)).toBeVisible();
+  await expect(page.getByText(/It needs no login/)).toBeVisible();
   await expect(page.getByText(/^nats:\/\/127\.0\.0\.1:/)).toBeVisible();
   await button('Stop').click();
   await expect(button('Play')).toBeVisible();

@@ -105,20 +105,19 @@ function OwnProgramFacts({ program: { address, login, isConnected } }: { program
       <Facts
         rows={[
           ['Your program', state],
-          ...[{ label: 'Address', value: address }, ...login].map(
+          ...[{ label: 'Address', value: address }, ...login.filter(({ label }) => label === 'Authority')].map(
             ({ label, value }) => [label, <CopyValue key={label} value={value} label={label.toLowerCase()} />] as const,
           ),
         ]}
       />
       <p className="text-3 fs-12">
-        Give your program this login as options of its client, not in the address. Without it, the program is refused or
-        lands in the lab’s own account, where its messages reach your own streams.
+        Give your program this address. It needs no login, and leads only to the design, never to your own streams.
       </p>
     </>
   );
 }
 
-/** If the project has a program with the name of the service, Jetlab runs it with the login of the design. */
+/** If the project has a program with the name of the service, Jetlab runs it with the address of the design. */
 function ProgramOfProject({ name }: { name: string }) {
   const host = useHost();
   const program = useTopic(currentTarget() === null ? 'runner.list' : null, null)?.find((own) => own.name === name);

@@ -44,11 +44,9 @@ export const DEFAULT_KNOBS: Knobs = {
 
 /** How the user's program connects in place of a stand-in. */
 export const OwnProgram = z.object({
-  /**
-   * The URLs of all nodes, separated by commas. They contain no login, because some clients ignore a login in a URL.
-   */
+  /** The URLs of the service's own ports, one for each node, separated by commas. They need no login. */
   address: z.string(),
-  /** What the program needs besides the address, such as a creds file. */
+  /** The login that leads into Play on the lab's usual ports. With TLS, `address` needs the authority in it too. */
   login: z.array(z.object({ label: z.string(), value: z.string() })),
   /** Whether a client with this login is connected. `null` until the servers have answered. */
   isConnected: z.boolean().nullable(),

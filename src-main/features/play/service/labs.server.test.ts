@@ -28,14 +28,18 @@ async function expectCleanStop(lab: TestCore, play: PlayedLab): Promise<void> {
   expect(copiesOf(lab, 'ORDERS')).toEqual([]);
 }
 
-/** Connects as the user's program that replaces the stand-in of `billing`, with the login that Play shows. */
+/** Connects as the user's program that replaces the stand-in of `billing`, with its login and without one. */
 async function connectOwnProgram(play: PlayedLab): Promise<void> {
   await play.set('billing', { isOwnProgram: true });
   const own = () => play.status.services.find(({ name }) => name === 'billing')?.ownProgram;
   const shown = (label: string) => own()?.login.find((item) => item.label === label)?.value;
   const read = (label: string) => readFileSync(shown(label) ?? '', 'utf8');
+  const servers = (own()?.address.split(',') ?? []).map((url) => new URL(url).host);
+  const anonymous = await connect({ servers, ...(shown('Authority') && { tls: { ca: read('Authority') } }) });
+  expect((await (await jetstreamManager(anonymous)).consumers.info('ORDERS', 'billing')).name).toBe('billing');
+  await anonymous.close();
   const connection = await connect({
-    servers: (own()?.address.split(',') ?? []).map((url) => new URL(url).host),
+    servers,
     ...(shown('User') === undefined
       ? { authenticator: credsAuthenticator(Buffer.from(read('Credentials file'))) }
       : { user: shown('User') ?? '', pass: shown('Password') ?? '' }),

@@ -2,7 +2,7 @@ import { addAbortListener } from 'node:events';
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { accountId, loginFile, userId } from '#broker/config/index.ts';
+import { accountId, loginFile, userId, userLogin } from '#broker/config/index.ts';
 import type { JetStreamApi } from '#broker/jetstream/api.ts';
 import { retry, waitUntil } from '#broker/wait/index.ts';
 import { accountsOf, type AccountExtras } from '#domain/access/lab-access.ts';
@@ -22,12 +22,14 @@ const RELOAD_RETRY_MS = 10_000;
 const EMPTY: AccountExtras = { mappings: [], roles: [] };
 
 /**
- * The lab's account in which a design plays. It has the design's mappings, and a user for each program that replaces a
- * stand-in. It isolates Play from the streams, subjects and clients of other accounts.
+ * The lab's account in which a design plays. It has the design's mappings, and a user with ports of its own for each
+ * program that replaces a stand-in. It isolates Play from the streams, subjects and clients of other accounts.
  */
 export class PlayAccount {
   readonly #lab: LabService;
   readonly #accessDir: string;
+  /** For each service that the user's program plays, its port for each node. */
+  #ports = new Map<string, number[]>();
 
   /** @param accessDir the folder with the lab's credentials and certificates */
   constructor(lab: LabService, accessDir: string) {
@@ -54,6 +56,7 @@ export class PlayAccount {
   /** @throws JetlabError `server-refused`, `play-refused` */
   async write(mappings: AccountExtras['mappings'], ownPrograms: readonly string[]): Promise<void> {
     await this.#reload({ mappings, roles: ownPrograms.map((service) => ({ name: this.#userOf(service) })) });
+    await this.#openPorts(ownPrograms);
   }
 
   /** Runs `work` with the account's JetStream API, on a new connection to any running node. */
@@ -92,6 +95,7 @@ export class PlayAccount {
   async remove(): Promise<boolean> {
     if (!this.exists) return true;
     try {
+      await this.#openPorts([]);
       const { signal } = this.#lab.run.over;
       const deleted = Promise.withResolvers<boolean>();
       using _ = addAbortListener(signal, () => deleted.resolve(false));
@@ -110,15 +114,15 @@ export class PlayAccount {
     return !this.exists;
   }
 
-  /** Returns the connection details with which the user's program logs in as a service. */
-  loginOf(service: string, urls: readonly string[]): Omit<OwnProgram, 'isConnected'> {
+  /** Returns how the user's program connects as a service. */
+  loginOf(service: string): Omit<OwnProgram, 'isConnected'> {
     const { access } = this.#lab.run.cluster;
     const user = this.#userOf(service);
     const file = (label: string, name: string) => ({ label, value: join(this.#accessDir, name) });
     const credentials = loginFile(access, user);
     const scheme = access.encryption === 'none' ? 'nats://' : 'tls://';
     return {
-      address: urls.map((url) => url.replace('nats://', scheme)).join(','),
+      address: (this.#ports.get(service) ?? []).map((port) => `${scheme}127.0.0.1:${port}`).join(','),
       login: [
         ...(credentials === null
           ? ['User', 'Password'].map((label) => ({ label, value: user }))
@@ -145,6 +149,19 @@ export class PlayAccount {
       answers.flatMap((answer) => answer?.connections ?? []).map(({ authorized_user: user }) => user),
     );
     return new Set(services.filter((service) => users.has(userId(run.cluster.access, this.#userOf(service)))));
+  }
+
+  async #openPorts(services: readonly string[]): Promise<void> {
+    const { host, cluster } = this.#lab.run;
+    const { access, layout } = cluster;
+    const { encryption, certificates } = access;
+    const tls =
+      encryption === 'none' ? null : certificates && { cert: certificates.server, key: certificates.serverKey };
+    const targets = (layout.sites[0]?.nodes ?? []).flatMap((node) => layout.block.nodes[node]?.client ?? []);
+    const ports = await host.setLoginPorts(
+      services.map((name) => ({ name, login: userLogin(access, PLAY_ACCOUNT, this.#userOf(name)), targets, tls })),
+    );
+    this.#ports = new Map(services.map((service, i) => [service, ports[i] ?? []]));
   }
 
   async #isGoneFromAllNodes(): Promise<boolean> {

@@ -106,11 +106,10 @@ export class PlayRun {
   }
 
   get status(): PlayStatus {
-    const { lab, account, links } = this.#options;
+    const { lab, account } = this.#options;
     const figures = new Map(this.#figures.services.map((service) => [service.name, service]));
     const isPlaying = this.#head.state === 'playing' && lab.runOrNull !== null;
     const isDown = (node: string) => !('pid' in lab.status.state(node));
-    const urls = links.map(({ url }) => url);
     return {
       ...this.#head,
       ...this.#figures,
@@ -122,7 +121,7 @@ export class PlayRun {
         const changed = Object.keys(set) as (keyof Knobs)[];
         const ownProgram =
           login !== null && isPlaying
-            ? { ...account.loginOf(login, urls), isConnected: this.#connected?.has(login) ?? null }
+            ? { ...account.loginOf(login), isConnected: this.#connected?.has(login) ?? null }
             : null;
         const unmeasured = { sent: null, sentPerSecond: null, handled: null, handledPerSecond: null };
         return {

@@ -1,7 +1,10 @@
+import { createConnection } from 'node:net';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
+import { connect } from '@nats-io/transport-node';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { emptyDesign } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
@@ -282,7 +285,7 @@ test('an own program takes the place of a stand-in, and only what can be measure
   const shipping = () => play.status.services.find(({ name }) => name === 'shipping');
   await play.until('the servers say that it is not connected', () => shipping()?.ownProgram?.isConnected === false);
   expect(shipping()?.ownProgram).toMatchObject({
-    address: expect.stringContaining(`nats://127.0.0.1:${lab.firstPort}`),
+    address: expect.not.stringContaining(`:${lab.firstPort}`),
     login: ['User', 'Password'].map((label) => ({ label, value: 'play-shipping' })),
   });
 
@@ -321,4 +324,42 @@ test('a plan beyond what can be sent is scaled down, and says so', async () => {
 
   expect(play.status.scaledDown?.text).toMatch(/^The stand-ins send [\d,]+ of the planned 3,000,065 messages a second/);
   expect((await play.stop()).unchecked).toEqual([]);
+});
+
+test("a program with Play's address never reaches the user's streams, whatever its login and after a failover", async () => {
+  const manager = await jetstreamManager(await lab.connect());
+  await manager.streams.add({ name: 'MINE', subjects: ['mine.>'], num_replicas: 3 });
+  const play = await PlayedLab.start(lab, SHOP);
+  await play.set('checkout', { isOwnProgram: true });
+  const own = () => play.status.services.find(({ name }) => name === 'checkout')?.ownProgram;
+  const address = own()?.address ?? '';
+  const [first = '', second = ''] = address.split(',');
+  const plain = await connect({ servers: first, maxReconnectAttempts: -1, reconnectTimeWait: 50 });
+  const asLab = await connect({ servers: second, user: 'lab', pass: 'lab' });
+  const heard = asLab.subscribe('mine.>');
+  await asLab.flush();
+
+  plain.publish('mine.plain');
+  asLab.publish('mine.lab');
+  // A script that sends no CONNECT, and then one with the lab's user.
+  createConnection(Number(new URL(second).port), '127.0.0.1')
+    .resume()
+    .end('PUB mine.raw 0\r\n\r\nCONNECT {"user":"lab","pass":"lab"}\r\nPUB mine.raw 0\r\n\r\n');
+  await until('all arrive in Play', () => heard.getReceived() === 4);
+  await play.until('it is connected', () => own()?.isConnected);
+  expect((await jetstream(plain).publish('orders.eu.created', '{}')).stream).toBe('ORDERS');
+  await lab.call('node.kill', { node: 'n1' });
+  await until('it has moved', () => !first.endsWith(plain.getServer()) && plain.info?.server_name !== 'n1');
+  plain.publish('mine.moved');
+  await until('that arrives in Play', () => heard.getReceived() === 5);
+
+  expect(address).toContain(plain.getServer());
+  await Promise.all([plain.close(), asLab.close(), lab.call('node.start', { node: 'n1' })]);
+  const mine = await until('MINE answers', async () =>
+    (await jetstreamManager(await lab.connect())).streams.info('MINE'),
+  );
+  expect(mine.state.messages).toBe(0);
+  await play.stop();
+  await untilClean(lab);
+  await expect(connect({ servers: first })).rejects.toBeInstanceOf(Error);
 });
