@@ -15,7 +15,7 @@ const QUICK_BACK_OFF = { ...DEFAULT_BACK_OFF, delaysMs: [5, 10, 20, 40] };
 
 test('fails to start with the FTL message when another process takes a port', async () => {
   await using lab = await startTestCluster({ servers: 1, start: false, timings: { backOff: QUICK_BACK_OFF } });
-  const squatter = createServer().listen(lab.ports('n1').monitor, '127.0.0.1');
+  const squatter = createServer().listen(lab.ports('n1').directClient, '127.0.0.1');
   await once(squatter, 'listening');
 
   const start = lab.cluster.start('app');
@@ -24,7 +24,7 @@ test('fails to start with the FTL message when another process takes a port', as
     code: 'node-exited-at-start',
     details: { node: 'n1', exitCode: 1, fatal: expect.stringContaining('address already in use') },
   });
-  expect(lab.state('n1')).toMatchObject({ at: 'crashed', fatal: expect.stringContaining('monitor') });
+  expect(lab.state('n1')).toMatchObject({ at: 'crashed', fatal: expect.stringContaining('listening on port') });
   squatter.close();
 });
 

@@ -13,7 +13,7 @@ import type { LabListeners } from '#domain/lab/listeners.ts';
 import { requireAllowed } from '#domain/lab/node-operations.ts';
 import type { Actor, NodeName, NodePorts, NodeState } from '#domain/lab/node.ts';
 import { portBlock } from '#domain/lab/port-block.ts';
-import { accountId, ownLogins, SYSTEM_ACCOUNT, type OwnLogins } from '../config/index.ts';
+import { accountId, monitorPath, ownLogins, SYSTEM_ACCOUNT, type OwnLogins } from '../config/index.ts';
 import type { LinkMode } from '../link/index.ts';
 import { followBoot, type BootResult } from './boot.ts';
 import { ClusterConfig } from './cluster-config.ts';
@@ -341,6 +341,7 @@ export class Cluster {
     return new NodeSupervisor({
       node,
       ports: this.#portsOf(node),
+      monitorPath: monitorPath(this.#options.secrets),
       dir: this.#dirOf(node),
       isClustered: regionNodes(this.#layout.sites).length > 1 && regionNodes(this.#layout.sites).includes(node),
       host: this.#options.host,

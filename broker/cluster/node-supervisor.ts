@@ -22,6 +22,8 @@ const KILL_TIMEOUT_MS = 5_000;
 export interface NodeSupervisorOptions {
   node: NodeName;
   ports: NodePorts;
+  /** The secret path of the server's own monitor. */
+  monitorPath: string;
   dir: string;
   isClustered: boolean;
   host: BrokerHost;
@@ -228,12 +230,12 @@ export class NodeSupervisor {
   }
 
   async #spawn(by: Actor | null, fresh: boolean): Promise<NodeRun> {
-    const { node, host, dir, ports } = this.#options;
+    const { node, host, dir, ports, monitorPath } = this.#options;
     this.#cancelRetry();
     let pid: number;
     try {
       const { program, configPath } = await this.#options.prepare();
-      ({ pid } = await host.spawnServer({ node, program, configPath, dir, ports }));
+      ({ pid } = await host.spawnServer({ node, program, configPath, dir, ports, monitorPath }));
     } catch (error) {
       const reason = error instanceof Error ? error.message : String(error);
       this.#apply({ type: 'spawn-failed', at: Date.now(), reason }, by);

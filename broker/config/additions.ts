@@ -16,6 +16,7 @@ const OWN = new Set([
   'allow_non_tls',
   'http',
   'http_port',
+  'http_base_path',
   'https',
   'https_port',
   'monitor_port',

@@ -4,6 +4,6 @@ export { additionsFor, readCheck, checkAdditions, type AdditionProblem } from '.
 export { productionFiles } from './production/files.ts';
 export { maskSecrets } from './mask-secrets.ts';
 export { renderServerConfig } from './render.ts';
-export { SYSTEM_ACCOUNT, SYSTEM_USER, type LabSecrets } from './server-config.ts';
+export { monitorPath, SYSTEM_ACCOUNT, SYSTEM_USER, type LabSecrets } from './server-config.ts';
 export { findOwnListener } from './listeners.ts';
 export { outsideReadsOf, type OutsideReads } from './outside-reads.ts';

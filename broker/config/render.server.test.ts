@@ -9,7 +9,7 @@ import { expect, test } from 'vitest';
 import { caseCount } from '../testing/case-count.ts';
 import { findTestBlock, testServerProgram, until } from '../testing/index.ts';
 import { dial } from '../testing/tcp.ts';
-import { renderServerConfig } from './index.ts';
+import { monitorPath, renderServerConfig } from './index.ts';
 import { sampleConfig } from './sample-config.ts';
 
 const run = promisify(execFile);
@@ -62,9 +62,10 @@ test.each(['cluster', 'single server'])(
     try {
       // Wait for the start first: a server that answers /varz before JetStream is on never reports JetStream there.
       await until('the server is ready', () => log.includes('Server is ready'), { lastSeen: () => log });
+      const monitor = `http://${/http monitor on (\S+)/.exec(log)?.[1]}${monitorPath(sampleConfig().secrets)}`;
       const varz = await until(
         'the server answers',
-        async () => (await fetch(`http://127.0.0.1:${ports.monitor}/varz`)).json() as Promise<Record<string, unknown>>,
+        async () => (await fetch(`${monitor}/varz`)).json() as Promise<Record<string, unknown>>,
         { lastSeen: () => log },
       );
 

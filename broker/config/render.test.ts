@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quote } from './conf-text.ts';
-import { maskSecrets, renderServerConfig } from './index.ts';
+import { maskSecrets, monitorPath, renderServerConfig } from './index.ts';
 import { sampleConfig } from './sample-config.ts';
 
 describe('the configuration text', () => {
@@ -12,7 +12,8 @@ server_tags: [
 ]
 listen: "127.0.0.1:5222"
 client_advertise: "127.0.0.1:4222"
-http: "127.0.0.1:8222"
+http: "127.0.0.1:-1"
+http_base_path: "${monitorPath(sampleConfig().secrets)}"
 pid_file: "/lab/n1/nats.pid"
 ports_file_dir: "/lab/n1"
 logtime_utc: true
@@ -97,6 +98,7 @@ describe('masking', () => {
         expect(text).not.toContain(`"${systemPassword}"`);
         expect(text).not.toContain(`:${routePassword}@`);
         expect(text).not.toContain(`"${routePassword}"`);
+        expect(text).not.toContain(monitorPath({ systemPassword, routePassword }));
         expect(text.split('\n')).toHaveLength(renderServerConfig(sampleConfig()).split('\n').length);
       }),
     );

@@ -6,7 +6,14 @@ import { confText, type ConfMap } from './conf-text.ts';
 import { accountLimitsOn, serverLimits } from './limits.ts';
 import { listenersMap } from './listeners.ts';
 import { bindToLoopback } from './loopback.ts';
-import { LAB_PASSWORD, ROUTE_USER, type ClusterConfig, type JoinedConfig, type ServerConfig } from './server-config.ts';
+import {
+  LAB_PASSWORD,
+  monitorPath,
+  ROUTE_USER,
+  type ClusterConfig,
+  type JoinedConfig,
+  type ServerConfig,
+} from './server-config.ts';
 
 const HOST = '127.0.0.1';
 
@@ -26,7 +33,9 @@ export function renderServerConfig(c: ServerConfig): string {
     listen: `${HOST}:${c.ports.directClient}`,
     // Clients learn only the addresses of the proxies.
     client_advertise: `${HOST}:${c.member?.announced ?? c.ports.client}`,
-    http: `${HOST}:${c.ports.monitor}`,
+    // The server chooses a free port. The node's monitor port is a proxy in front of it (host/monitor-proxy.ts).
+    http: `${HOST}:-1`,
+    http_base_path: monitorPath(c.secrets),
     pid_file: fileIn(c.dir, 'nats.pid'),
     ports_file_dir: c.dir,
     logtime_utc: true,

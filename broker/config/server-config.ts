@@ -1,3 +1,4 @@
+import { createHmac } from 'node:crypto';
 import { LAB_USER } from '#domain/access/access.ts';
 import type { AccountExtras, LabAccess } from '#domain/access/lab-access.ts';
 import type { NodeName, NodePorts } from '#domain/lab/node.ts';
@@ -73,6 +74,11 @@ export interface LabSecrets {
   systemPassword: string;
   /** The password of all routes and gateways. It keeps other programs from joining the cluster. */
   routePassword: string;
+}
+
+/** The secret path below which the servers' own monitor ports answer, so that a web page that scans ports reads nothing. */
+export function monitorPath({ routePassword }: LabSecrets): string {
+  return `/${createHmac('sha256', routePassword).update('monitor').digest('hex').slice(0, 32)}`;
 }
 
 /**

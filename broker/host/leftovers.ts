@@ -1,5 +1,5 @@
 import { labError } from '#domain/lab/errors.ts';
-import { MonitorError, NodeMonitor } from '../monitor/index.ts';
+import { MonitorError, MonitorHttp, NodeMonitor } from '../monitor/index.ts';
 import { waitUntil } from '../wait/index.ts';
 import { identifyProcess, type ProcessIdentity } from './process-identity.ts';
 import { readRunFile, removeRunFile, type RunningProcess, type RunningServer } from './run-file.ts';
@@ -92,8 +92,9 @@ async function prove(
 }
 
 async function serverIdAt(server: RunningServer): Promise<string | null> {
-  const { node, monitorPort } = server;
-  const monitor = new NodeMonitor({ node, monitorPort, timeoutMs: VARZ_TIMEOUT_MS });
+  const { node, monitorPort, monitorPath } = server;
+  const source = new MonitorHttp(node, monitorPort, monitorPath);
+  const monitor = new NodeMonitor({ node, source, timeoutMs: VARZ_TIMEOUT_MS });
   try {
     return (await monitor.varz()).server_id;
   } catch (error) {

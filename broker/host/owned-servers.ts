@@ -3,6 +3,7 @@ import type { LogLine } from '#domain/lab/node.ts';
 import { isDiskFull } from '#domain/workspace-errors.ts';
 import { ServerProcess } from '../server/server-process.ts';
 import type { ServerSignal } from '../server/server-signal.ts';
+import { MonitorProxy } from './monitor-proxy.ts';
 import { NodeLog } from './node-log.ts';
 import { identifyProcess } from './process-identity.ts';
 import type { NodeExit, ServerSpec } from './protocol.ts';
@@ -26,6 +27,7 @@ export class OwnedServers {
   readonly #options: OwnedServersOptions;
   readonly #processes = new Map<string, ServerProcess>();
   readonly #running = new Map<string, RunningServer>();
+  readonly #monitors = new Map<string, MonitorProxy>();
   readonly #logs = new Map<string, NodeLog>();
   #owners: Owners;
   #ending = false;
@@ -43,12 +45,20 @@ export class OwnedServers {
       throw labError('node-wrong-state', { node: spec.node, action: 'start', state: 'running' });
     }
     const log = this.#logOf(spec);
+    const monitor = await MonitorProxy.open(spec);
     const server = await ServerProcess.spawn({
       program: spec.program,
       args: ['-c', spec.configPath],
       cwd: spec.dir,
-      onLine: (parsed, raw) => this.#options.onLine(log.add(parsed, raw)),
+      onLine: (parsed, raw) => {
+        monitor.noteLine(parsed.text);
+        this.#options.onLine(log.add(parsed, raw));
+      },
+    }).catch((error: unknown) => {
+      monitor.close();
+      throw error;
     });
+    this.#monitors.set(spec.node, monitor);
     this.#processes.set(spec.node, server);
     void this.#record(spec, server.pid);
     void server.exited.then((exit) => this.#ended({ node: spec.node, ...exit }));
@@ -67,6 +77,7 @@ export class OwnedServers {
     const running = this.#running.get(node);
     if (running?.pid !== pid) return;
     running.serverId = serverId;
+    running.monitorPort = this.#monitors.get(node)?.serverPort ?? running.monitorPort;
     this.#writeRunFile();
   }
 
@@ -104,6 +115,8 @@ export class OwnedServers {
   }
 
   #ended(exit: NodeExit): void {
+    this.#monitors.get(exit.node)?.close();
+    this.#monitors.delete(exit.node);
     this.#processes.delete(exit.node);
     this.#running.delete(exit.node);
     if (!this.#ending) this.#writeRunFile();
@@ -121,6 +134,7 @@ export class OwnedServers {
       startTime: null,
       serverId: null,
       monitorPort: spec.ports.monitor,
+      monitorPath: spec.monitorPath,
       program: spec.program,
       configPath: spec.configPath,
     };

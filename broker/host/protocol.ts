@@ -7,6 +7,7 @@ import { NODE_NAME } from '#domain/lab/node-name.ts';
 import { DebugMode, RepeatedMessage } from '#domain/program/debug.ts';
 import { ProgramName, Trip } from '#domain/program/trip.ts';
 import type { ListQuestion, TraceQuestion } from '#domain/trace/question.ts';
+import type { PortLogin } from '../link/index.ts';
 
 /**
  * Messages between the host and the broker host it forked, over Node's IPC channel.
@@ -33,6 +34,8 @@ export const ServerSpec = z.object({
   /** The node's own folder. It is the server's working directory, and contains the log file. */
   dir: z.string().min(1),
   ports: z.object({ client: port, directClient: port, route: port, monitor: port }),
+  /** The `http_base_path` of the configuration. */
+  monitorPath: z.string().startsWith('/'),
 });
 export type ServerSpec = z.infer<typeof ServerSpec>;
 
@@ -74,6 +77,7 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('close-links'), links: z.array(z.string()).optional() }),
   z.object({ do: z.literal('set-link-mode'), link: z.string(), mode: LinkMode }),
   z.object({ do: z.literal('set-listeners'), link: z.string(), listeners: ClientListeners }),
+  z.object({ do: z.literal('set-login-ports'), logins: z.array(z.custom<PortLogin>()) }),
   z.object({ do: z.literal('set-clients-blocked'), isBlocked: z.boolean() }),
   z.object({ do: z.literal('link-stats') }),
   z.object({ do: z.literal('hear'), id: z.string() }),

@@ -14,7 +14,9 @@ const RunningServer = RunningProcess.extend({
   node: z.string(),
   /** Server id from /varz; `null` until the server has answered. */
   serverId: z.string().nullable(),
+  /** Where the server's own monitor answers, once it has a server id. The proxy before it ends with the broker host. */
   monitorPort: z.number().int(),
+  monitorPath: z.string().optional(),
   program: z.string(),
   configPath: z.string(),
 });

@@ -44,10 +44,12 @@ const LARGEST_BODY = 64 * 1024 * 1024;
 export class MonitorHttp implements MonitorSource {
   readonly #node: string;
   readonly #port: number;
+  readonly #basePath: string;
   /** Four sockets, because one poll of a node makes four parallel requests. */
   readonly #agent = new Agent({ keepAlive: true, maxSockets: 4, scheduling: 'lifo' });
 
-  constructor(node: string, port: number) {
+  constructor(node: string, port: number, basePath = '') {
+    this.#basePath = basePath;
     this.#node = node;
     this.#port = port;
   }
@@ -59,7 +61,8 @@ export class MonitorHttp implements MonitorSource {
         reject(new MonitorError(this.#node, path, failure));
         call.destroy();
       };
-      const call = request({ host: '127.0.0.1', port: this.#port, path, agent: this.#agent }, (response) => {
+      const address = { host: '127.0.0.1', port: this.#port, path: this.#basePath + path };
+      const call = request({ ...address, agent: this.#agent }, (response) => {
         const chunks: Buffer[] = [];
         let size = 0;
         response.on('data', (chunk: Buffer) => {

@@ -6,5 +6,6 @@ export type { Connz } from '#domain/monitor/connz.ts';
 export { Jsz, type ConsumerDetail, type StreamDetail } from '#domain/monitor/jsz.ts';
 export type { RaftGroupState, Raftz } from '#domain/monitor/raftz.ts';
 export type { Varz } from '#domain/monitor/varz.ts';
+export { whyFromPage } from './page-check.ts';
 export { pollAfterMs } from './poll-after.ts';
 export { type Answers, nodeViewOf, nodesAcross, readNodeView } from './node-view.ts';

@@ -20,6 +20,7 @@ test.each([
   ['HEAD', '/metrics', {}, 405],
   ['GET', '/metrics', { host: 'metrics.example' }, 403],
   ['GET', '/metrics', { origin: 'http://page.example' }, 403],
+  ['GET', '/metrics', { 'sec-fetch-site': 'cross-site' }, 403],
 ])(
   '%s %s with %o answers %i',
   async (method, path, { host = '127.0.0.1', ...headers }: Record<string, string>, status) => {

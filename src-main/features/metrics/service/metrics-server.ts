@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage } from 'node:http';
+import { whyFromPage } from '#broker/monitor/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
-import { checkSource } from '#platform/control/same-origin.ts';
 import { closeServer, listenOnLoopback } from '#platform/pages/listen.ts';
 import { securityHeaders } from '#platform/pages/security-headers.ts';
 import { metricsError } from '../model/errors.ts';
@@ -18,9 +18,8 @@ export interface MetricsServer {
  * them may be secret. Throws `metrics-port-in-use`.
  */
 export const serveMetrics: ServeMetrics = async (wanted, read) => {
-  let port = wanted;
   const server = createServer((request, response) => {
-    answer(request, port, read).then(
+    answer(request, read).then(
       ({ status, text }) => {
         response.writeHead(status, {
           ...securityHeaders({ connect: [] }),
@@ -34,20 +33,20 @@ export const serveMetrics: ServeMetrics = async (wanted, read) => {
     );
   });
   try {
-    port = await listenOnLoopback(server, port);
+    return { port: await listenOnLoopback(server, wanted), close: () => closeServer(server) };
   } catch (error) {
     if (isJetlabError(error, 'port-in-use')) throw metricsError('metrics-port-in-use', error.details);
     throw error;
   }
-  return { port, close: () => closeServer(server) };
 };
 
 async function answer(
-  { headers, method, url }: IncomingMessage,
-  port: number,
+  request: IncomingMessage,
   read: () => Promise<string>,
 ): Promise<{ status: number; text: string }> {
-  if (checkSource(headers, port) !== null) return { status: 403, text: 'Forbidden\n' };
+  const { method, url } = request;
+  const refusal = whyFromPage(request);
+  if (refusal !== null) return { status: 403, text: `${refusal}\n` };
   if (method !== 'GET') return { status: 405, text: 'Method not allowed\n' };
   if (url?.split('?')[0] !== '/metrics') return { status: 404, text: 'The metrics are at /metrics\n' };
   return { status: 200, text: await read() };

@@ -58,7 +58,6 @@ export const SERVER_OPTIONS: readonly ServerOption[] = [
   option('no_fast_producer_stall', 'true', 'Drops messages for a slow consumer instead of slowing its producer.'),
   option('no_header_support', 'false', 'Refuses messages with headers. JetStream needs them.'),
   option('prof_port', '6{node}60', 'The port for profiles of Go.'),
-  option('http_base_path', '"/"', 'The path before /varz and the others. Jetlab expects none.'),
   block('websocket', 'Clients in browsers.', [
     port,
     listen,
