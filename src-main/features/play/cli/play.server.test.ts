@@ -81,3 +81,23 @@ test('Ctrl C, a killed command and a killed Jetlab leave nothing behind', async 
   expect(await lab.run('up', '--detach')).toMatchObject({ code: 0 });
   await untilClean();
 });
+
+const fan = (first: number, second: number) => `version: 1
+name: fan
+services:
+  - { name: a, handles: [{ input: x.one, publishes: [{ subject: x.two, count: ${first} }] }] }
+  - { name: b, handles: [{ input: x.two, publishes: [{ subject: x.three, count: ${second} }] }] }
+subjects:
+  - { subject: x.one, publishers: [src], subscribers: [a], rate: 5000, durability: loss-tolerant }
+  - { subject: x.two, publishers: [a], subscribers: [b], durability: loss-tolerant }
+  - { subject: x.three, publishers: [b], subscribers: [c], durability: loss-tolerant }
+`;
+
+test('it refuses a design that multiplies beyond its limit, and ends in time with one below it', async () => {
+  const refused = await play(fan(10_000, 10_000), '--for', '3s').ended();
+  expect(refused).toMatchObject({ code: 1, out: '', err: expect.stringContaining('x.one causes 100,010,000 more') });
+
+  const { out } = await play(fan(100, 100), '--for', '1s', '--json').ended();
+  expect(JSON.parse(out)).toMatchObject({ failure: null, scaledDown: { text: expect.stringContaining('5,000') } });
+  await untilClean();
+});

@@ -27,6 +27,8 @@ interface PlayEvent {
 
 const DEFAULT_MS = 30_000;
 const MAX_MS = 7 * 86_400_000;
+/** After Ctrl C, the longest wait for the balance. */
+const INTERRUPTED_MS = 10_000;
 const NODE_START_TIMEOUT_MS = 60_000;
 const VERDICT_EXIT = { held: EXIT.ok, lost: EXIT.fail, slow: EXIT.fail, inconclusive: EXIT.inconclusive };
 const VERBS = { stop: 'Stopped', start: 'Started', kill: 'Killed', 'start-node': 'Started' };
@@ -50,9 +52,15 @@ export function addPlayCommand(design: Command, cli: () => Cli): void {
       const known = canvas.system.services.map(({ name }) => name);
       const unknown = stop.find((name) => !known.includes(name));
       if (unknown !== undefined) throw playError('play-service-unknown', { name: unknown, known });
-      await withOwnedWork({ ...cli(), context: null }, (lab) =>
-        playDesign(cli(), lab, { text: read.text, canvas }, { forMs, stop, kill }),
-      );
+      await withOwnedWork({ ...cli(), context: null }, async (lab) => {
+        const interrupted = cli().interrupt.requested();
+        const played = playDesign(cli(), lab, { text: read.text, canvas }, { forMs, stop, kill, interrupted });
+        const givenUp = interrupted.then(() => delay(INTERRUPTED_MS, 'given up', { ref: false }));
+        if ((await Promise.race([played, givenUp])) !== 'given up') return;
+        // The host ends the stand-ins when this command has gone.
+        cli().out.remark('Stopped without a balance, which took too long.');
+        process.exitCode = EXIT.interrupted;
+      });
     });
 }
 
@@ -60,7 +68,7 @@ async function playDesign(
   cli: Cli,
   lab: Lab,
   { text, canvas }: { text: string; canvas: Canvas },
-  plan: { forMs: number; stop: string[]; kill: string[] },
+  plan: { forMs: number; stop: string[]; kill: string[]; interrupted: Promise<void> },
 ): Promise<void> {
   const { host } = lab;
   const { forMs, stop, kill } = plan;
@@ -68,7 +76,7 @@ async function playDesign(
   await requireUp(lab, kill);
   const over = new AbortController();
   let isInterrupted = false;
-  void cli.interrupt.requested().then(() => {
+  void plan.interrupted.then(() => {
     isInterrupted = true;
     over.abort();
   });

@@ -11,6 +11,7 @@ import type { Urgency } from '#platform/rpc/cell.ts';
 import { checkMessage } from '../model/check-message.ts';
 import { findRenames, keepFixedFields, keepWatches, type Rename } from '../model/edit-plan.ts';
 import { playError } from '../model/errors.ts';
+import { requireFanOut, type FanOut } from '../model/fan-out.ts';
 import { planPlay } from '../model/plan-play.ts';
 import { knobsOf, withoutEditedKnobs } from '../model/plan-stand-ins.ts';
 import type { PlayPlan } from '../model/plan.ts';
@@ -61,6 +62,7 @@ export class PlayRun {
   readonly #knobs = new Map<string, ServiceState>();
   #design: Design;
   #plan: PlayPlan;
+  #fanOut: FanOut;
   #head: Pick<
     PlayStatus,
     'state' | 'designId' | 'designName' | 'startedAt' | 'endedAt' | 'failure' | 'refusedEdit' | 'unchecked'
@@ -79,11 +81,12 @@ export class PlayRun {
   #timer: NodeJS.Timeout | undefined;
   #isOver = false;
 
-  /** @throws JetlabError `play-has-errors` */
+  /** @throws JetlabError `play-has-errors`, `play-refused` */
   constructor(design: Design, designId: string | null, options: PlayRunOptions) {
     this.#options = options;
     this.#design = design;
     this.#plan = this.#planOf(design);
+    this.#fanOut = requireFanOut(design, this.#plan.publications, () => ({}));
     this.#head = {
       state: 'starting',
       designId,
@@ -192,6 +195,8 @@ export class PlayRun {
       this.#forgetEditedKnobs(design);
       const edited = this.#planOf(design);
       const renames = findRenames(before, edited);
+      const formerName = (name: string) => renames.find(([, to]) => to === name)?.[0] ?? name;
+      const fanOut = requireFanOut(design, edited.publications, (name) => this.#stateOf(formerName(name)).set);
       const { plan, kept } = keepFixedFields(before, keepWatches(before, edited, renames));
       if (!isDeepStrictEqual(plan, before)) {
         isHeld = true;
@@ -200,6 +205,7 @@ export class PlayRun {
         await account.write(plan.mappings, this.#logins(plan));
         await account.withApi((api) => changeAssets(api, before, plan));
         this.#plan = plan;
+        this.#fanOut = fanOut;
         await this.#play(plan, renames);
       }
       this.#design = design;
@@ -219,6 +225,8 @@ export class PlayRun {
     const before = this.#stateOf(name);
     const given = Object.entries(patch).filter(([, value]) => value !== undefined);
     const set: Partial<Knobs> = { ...before.set, ...Object.fromEntries(given) };
+    const setOf = (service: string) => (service === name ? set : this.#stateOf(service).set);
+    this.#fanOut = requireFanOut(this.#design, this.#plan.publications, setOf);
     const knobs = { ...DEFAULT_KNOBS, ...set };
     let { login } = before;
     if (knobs.isOwnProgram !== (before.login !== null)) {
@@ -299,6 +307,11 @@ export class PlayRun {
     void this.#process.kill();
   }
 
+  /** Gives up the final balance that `stop` is waiting for. */
+  skipBalance(): void {
+    if (this.#head.state === 'stopping') void this.#process.kill();
+  }
+
   #planOf(design: Design): PlayPlan {
     const { lab, links } = this.#options;
     const [first, other] = lab.status.sites;
@@ -319,7 +332,7 @@ export class PlayRun {
   async #play(plan: PlayPlan | null, renames: Rename[] = []): Promise<void> {
     for (const name of this.#knobs.keys()) if (!this.#plan.services.includes(name)) this.#knobs.delete(name);
     const knobs = [...this.#knobs].map(([name, { set }]): [string, Partial<Knobs>] => [name, set]);
-    this.#show(await this.#process.ask('play', { plan, renames, knobs }));
+    this.#show(await this.#process.ask('play', { plan, renames, knobs, fanOut: this.#fanOut }));
   }
 
   #forgetEditedKnobs(next: Design): void {

@@ -363,3 +363,26 @@ test("a program with Play's address never reaches the user's streams, whatever i
   await untilClean(lab);
   await expect(connect({ servers: first })).rejects.toBeInstanceOf(Error);
 });
+
+test('an edit or a knob that multiplies beyond the limit is refused, and the design plays on', async () => {
+  const design = (count: number) => `version: 1
+name: fan
+services:
+  - { name: a, handles: [{ input: x.one, publishes: [{ subject: x.two, count: 100 }] }] }
+  - { name: b, handles: [{ input: x.two, publishes: [{ subject: x.three, count: ${count} }] }] }
+subjects:
+  - { subject: x.one, publishers: [src], subscribers: [a], rate: 0, durability: loss-tolerant }
+  - { subject: x.two, publishers: [a], subscribers: [b], durability: loss-tolerant }
+  - { subject: x.three, publishers: [b], subscribers: [c], durability: loss-tolerant }
+`;
+  const played = await PlayedLab.start(lab, design(100));
+
+  await expect(played.set('b', { instances: 16 })).rejects.toThrow('x.one causes 160,100 more');
+  await lab.call('play.update', { source: { text: design(10_000) } });
+
+  expect(played.status).toMatchObject({
+    state: 'playing',
+    refusedEdit: { message: expect.stringContaining('1,000,100') },
+  });
+  expect(played.status.services.find(({ name }) => name === 'b')?.knobs.instances).toBe(1);
+});

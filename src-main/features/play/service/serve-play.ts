@@ -113,7 +113,10 @@ export function servePlay({
         });
         run = started;
         await started.start().finally(cleanUp);
-        endWithCaller(caller, () => stop(started, 'abort'));
+        endWithCaller(caller, () => {
+          started.skipBalance();
+          return stop(started, 'abort');
+        });
       }),
     'play.update': ({ source }) => {
       const number = (updates += 1);

@@ -35,16 +35,13 @@ export interface Rates {
 
 /** Follows the planned rates through the handlers. What an endless loop causes has no rate. */
 export function ratesOf(design: Design): Rates {
-  const effects = effectsOf(design);
+  const effects = effectsOf(design, { countsRepeats: true });
   const byOrigin = Map.groupBy(effects, ({ from }) => from);
-  const graph = new dagre.graphlib.Graph();
-  for (const { from, to } of effects) graph.setEdge(from, to);
 
   const totals = ownRates(design);
   const caused = new Map<string, number>();
   const loops: EndlessLoop[] = [];
-  // Tarjan's algorithm lists effects before their causes.
-  for (const members of dagre.graphlib.alg.tarjan(graph).toReversed()) {
+  for (const members of cyclesOf(effects).toReversed()) {
     const own = members.flatMap((name) => byOrigin.get(name) ?? []);
     const inner = own.filter(({ to }) => members.includes(to));
     const solved = solve(members, inner, totals);
@@ -61,6 +58,39 @@ export function ratesOf(design: Design): Rates {
     }
   }
   return { caused: new Map([...caused].filter(([, rate]) => Number.isFinite(rate))), loops };
+}
+
+/**
+ * What one message causes through all handlers, by subject or bucket; `Infinity` for an endless loop. Repeats after a
+ * failure do not count.
+ *
+ * @param weightOf what a caused message counts: 1, or its bytes
+ */
+export function fanOutOf(design: Design, weightOf: (name: string) => number): Map<string, number> {
+  const effects = effectsOf(design, { countsRepeats: false });
+  const byOrigin = Map.groupBy(effects, ({ from }) => from);
+  const totals = new Map<string, number>();
+  for (const members of cyclesOf(effects)) {
+    const own = members.flatMap((name) => byOrigin.get(name) ?? []);
+    const direct = new Map<string, number>();
+    for (const { from, to, gain, service } of own) {
+      const caused = (service === null ? 0 : weightOf(to)) + (totals.get(to) ?? 0);
+      direct.set(from, (direct.get(from) ?? 0) + gain * caused);
+    }
+    const backwards = own
+      .filter(({ to }) => members.includes(to))
+      .map((one) => ({ ...one, from: one.to, to: one.from }));
+    const solved = [...direct.values()].every(Number.isFinite) ? solve(members, backwards, direct) : null;
+    for (const [at, name] of members.entries()) totals.set(name, solved?.[at] ?? Infinity);
+  }
+  return totals;
+}
+
+/** The subjects and buckets, grouped by the cycles that they are in. Effects come before their causes. */
+function cyclesOf(effects: readonly Effect[]): string[][] {
+  const graph = new dagre.graphlib.Graph();
+  for (const { from, to } of effects) graph.setEdge(from, to);
+  return dagre.graphlib.alg.tarjan(graph);
 }
 
 /** The publishers of a subject that send it by themselves, and not because they handled something. */
@@ -82,7 +112,7 @@ function ownRates(design: Design): Map<string, number> {
   );
 }
 
-function effectsOf(design: Design): Effect[] {
+function effectsOf(design: Design, { countsRepeats }: { countsRepeats: boolean }): Effect[] {
   const ways = new Ways(design);
   const subjects = new Map(design.subjects.map((planned) => [planned.subject, planned]));
   const mappings = ways.mappingsBetween(design.subjects);
@@ -101,7 +131,7 @@ function effectsOf(design: Design): Effect[] {
         from,
         to,
         service,
-        gain: copies * perInput * (verb === 'requests' ? attempts : succeeds),
+        gain: copies * perInput * (verb !== 'requests' ? succeeds : countsRepeats ? attempts : 1),
       }));
     };
     if (handler.kind === 'bucket') return effects(handler.input, 1, Infinity);

@@ -36,6 +36,7 @@ const MAX_ASSETS_AT_FULL_PACE = 30;
  */
 const FIRST_REPORT_MS = 80;
 const MAX_WAITING = 1_000_000;
+const MAX_MEMORY_BYTES = 1_500_000_000;
 const HOLD_TIMEOUT_MS = 250;
 /** How long the readers may catch up after the last publish. A chain gets the work time of its stages too, up to the second. */
 const [CATCH_UP_MS, MAX_CATCH_UP_MS] = [1_000, 5_000];
@@ -92,7 +93,7 @@ export class Player implements Requests {
     return null;
   }
 
-  async play({ plan: next, renames, knobs }: InputOf<'play'>): Promise<Figures> {
+  async play({ plan: next, renames, knobs, fanOut }: InputOf<'play'>): Promise<Figures> {
     const plan = next ?? this.#plan;
     if (plan === null || this.#opened === null) throw new Error('The stand-ins have no plan');
     if (next !== null) this.#usePlan(next, renames, this.#opened.api);
@@ -111,7 +112,7 @@ export class Player implements Requests {
       else if (line.hasOwnReader) line.ownReaderUntil = performance.now();
     }
     this.#opened.observer.listen();
-    this.#schedule.use(plan, ({ service }) => this.#standIn(service ?? JETLAB));
+    this.#schedule.use(plan, fanOut, ({ service }) => this.#standIn(service ?? JETLAB));
     const linesOf = Map.groupBy(
       lines.flatMap((line) => line.line.readers.map((reader) => ({ line, reader }))),
       ({ reader }) => reader,
@@ -265,7 +266,10 @@ export class Player implements Requests {
     if (!this.#schedule.isPaused) this.#timings.sample(now);
     this.#report({ type: 'figures', figures: this.#figures(this.#plan) });
     const waiting = [...this.#ledger.lines.values()].reduce((sum, line) => sum + line.waiting.size, 0);
-    if (waiting > MAX_WAITING) this.#report({ type: 'full', waiting });
+    if (waiting <= MAX_WAITING && process.memoryUsage.rss() <= MAX_MEMORY_BYTES) return;
+    this.#schedule.pause();
+    this.#sender.isClosed = true;
+    this.#report({ type: 'full', waiting });
   }
 
   #figures(plan: PlayPlan): Figures {

@@ -1,5 +1,6 @@
 import type { Login } from '#broker/login/index.ts';
 import type { Rename } from '../../model/edit-plan.ts';
+import type { FanOut } from '../../model/fan-out.ts';
 import type { PlayPlan } from '../../model/plan.ts';
 import type { Knobs, MessageTrace, PlayedService, PlayStatus } from '../../model/status.ts';
 
@@ -50,6 +51,7 @@ export interface Requests {
     plan: PlayPlan | null;
     renames: Rename[];
     knobs: [service: string, set: Partial<Knobs>][];
+    fanOut: FanOut;
   }): Promise<Figures>;
   sendOne(input: {
     subject: string;

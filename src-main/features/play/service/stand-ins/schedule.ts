@@ -1,6 +1,7 @@
 import { Pacer } from '#broker/load/index.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { placeholdersByName } from '#features/design/model/placeholder.ts';
+import type { FanOut } from '../../model/fan-out.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { Publication, PlayPlan } from '../../model/plan.ts';
 import type { PlayStatus } from '../../model/status.ts';
@@ -11,6 +12,8 @@ import type { StandIn } from './stand-in.ts';
 /** The maximum rate of all stand-ins together, however fast the machine is. */
 const MAX_PER_SECOND = 10_000;
 const MAX_BYTES_PER_SECOND = 20_000_000;
+/** With all that handlers send because of them, the messages may be so many times that. */
+const CAUSED_FACTOR = 5;
 const ADJUST_EVERY_MS = 1_000;
 /**
  * The event loop utilization above which the stand-ins slow down. Otherwise the process would fall behind with reading,
@@ -46,6 +49,8 @@ export class Schedule {
   #clock = 0;
   #tickedAt: number | null = null;
   #wanted = 0;
+  /** The planned messages per second, with those that they cause. */
+  #load = 0;
   #maxShare = 1;
   /** The estimated number of messages per second that this machine can handle. */
   #capacity = Infinity;
@@ -81,12 +86,18 @@ export class Schedule {
 
   get #slowedText(): string {
     const share = this.#share;
-    const [sent, wanted] = [share * this.#wanted, this.#wanted].map((rate) => formatCount(Math.round(rate)));
+    const [sent, wanted] = [share * this.#wanted, this.#wanted].map((rate) =>
+      rate < 1 ? rate.toPrecision(1) : formatCount(Math.round(rate)),
+    );
     const why = share < this.#maxShare ? 'this machine manages no more now' : 'Play sends no more';
     return `The stand-ins send ${sent} of the planned ${wanted} messages a second, because ${why}.`;
   }
 
-  use({ publications, placeholders }: PlayPlan, standInOf: (publication: Publication) => StandIn): void {
+  use(
+    { publications, placeholders }: PlayPlan,
+    fanOut: FanOut,
+    standInOf: (publication: Publication) => StandIn,
+  ): void {
     const before = this.#byKey;
     const byName = placeholdersByName(placeholders);
     this.publications = publications.map((publication) => {
@@ -100,7 +111,14 @@ export class Schedule {
     this.#byKey = new Map(this.publications.map((paced) => [paced.publication.key, paced]));
     this.#wanted = this.publications.reduce((sum, { perSecond }) => sum + perSecond, 0);
     const bytes = this.publications.reduce((sum, { perSecond, publication }) => sum + perSecond * publication.size, 0);
-    this.#maxShare = Math.min(1, MAX_PER_SECOND / this.#wanted, MAX_BYTES_PER_SECOND / bytes);
+    const caused = (figure: 'messages' | 'bytes'): number =>
+      this.publications.reduce((sum, own) => sum + own.perSecond * (fanOut[own.publication.key]?.[figure] ?? 0), 0);
+    this.#load = this.#wanted + caused('messages');
+    this.#maxShare = Math.min(
+      1,
+      MAX_PER_SECOND / Math.max(this.#wanted, this.#load / CAUSED_FACTOR),
+      MAX_BYTES_PER_SECOND / Math.max(bytes, (bytes + caused('bytes')) / CAUSED_FACTOR),
+    );
   }
 
   /** An edit can remove a publication while a handler is about to send it. */
@@ -151,7 +169,7 @@ export class Schedule {
   }
 
   get #share(): number {
-    return Math.min(this.#maxShare, this.#capacity / this.#wanted);
+    return Math.min(this.#maxShare, this.#capacity / this.#load);
   }
 
   #adjust(now: number): void {
@@ -161,7 +179,7 @@ export class Schedule {
     this.#adjusted = { at: now, usage };
     if (isFirst) return;
     if (utilization > MAX_BUSY || this.#sender.isOverloaded) {
-      this.#capacity = Math.max(MIN_PER_SECOND, this.#share * this.#wanted * 0.7);
+      this.#capacity = Math.max(MIN_PER_SECOND, this.#share * this.#load * 0.7);
     } else this.#capacity *= 1.1;
   }
 }

@@ -13,6 +13,8 @@ import { CAUSE_HEADER, ERROR_HEADER, FOLLOWED_MARK, ID_HEADER } from './protocol
 
 /** The maximum number of unacked messages per stream. At this limit, the stream's publishers send no new messages. */
 const MAX_UNACKED = 2_000;
+/** Handlers wait while so much was sent since the last tick, or waits for acks. */
+const ROOM = { messages: 20_000, bytes: 100_000_000 };
 const MIN_GAP_MS = 1_000;
 /**
  * The error codes that report a temporary condition, and so do not mean that the stream refuses the message. They stand
@@ -82,6 +84,10 @@ export class Sender {
   readonly requests: OpenRequests;
   /** How many first messages wait for their ack. */
   unackedFirst = 0;
+  /** Once set, handlers send nothing more. */
+  isClosed = false;
+  #sinceTick = { messages: 0, bytes: 0 };
+  #unackedBytes = 0;
   readonly #ledger: Ledger;
   readonly #queues: Queue[] = [];
   readonly #byStream = new Map<string, Queue>();
@@ -101,6 +107,12 @@ export class Sender {
     return this.#queues.some(({ outbox, gaps }) => outbox.inFlight > MAX_UNACKED / 2 && gaps.openGap(now) === null);
   }
 
+  /** Whether a handler may send its outputs now. Without this limit, a backlog would multiply all at once. */
+  get hasRoom(): boolean {
+    const { messages, bytes } = this.#sinceTick;
+    return !this.isClosed && messages + this.unacked < ROOM.messages && bytes + this.#unackedBytes < ROOM.bytes;
+  }
+
   isFull(stream: string | null): boolean {
     return stream !== null && (this.#byStream.get(stream)?.outbox.inFlight ?? 0) >= MAX_UNACKED;
   }
@@ -118,6 +130,8 @@ export class Sender {
     const ledger = this.#ledger;
     const stops = ledger.send(id, message.subject, now, origin);
     standIn.sent.total += 1;
+    this.#sinceTick.messages += 1;
+    this.#sinceTick.bytes += publication.size;
 
     const tracked = ledger.streams.get(stops[0]?.stream ?? '');
     if (tracked === undefined || tracked.stream.config['no_ack'] === true) {
@@ -134,6 +148,7 @@ export class Sender {
     const { lastSeq, generation } = tracked;
     queue.unacked.set(attempt.seq, { sending, stops, error: null, before: { lastSeq, generation } });
     standIn.unacked += 1;
+    this.#unackedBytes += publication.size;
     if (!publication.isCaused) this.unackedFirst += 1;
     queue.gaps.expect(epochNow());
     this.#attempt(queue, attempt, instance, now);
@@ -161,6 +176,7 @@ export class Sender {
 
   /** Resends the messages whose retry is due, and gives up those that have waited too long for an ack. */
   tick(now: number): void {
+    this.#sinceTick = { messages: 0, bytes: 0 };
     for (const queue of this.#queues) {
       queue.gaps.tick(epochNow());
       if (queue.outbox.inFlight === 0) continue;
@@ -231,6 +247,7 @@ export class Sender {
     const { id, standIn, publication, onEnd } = sending;
     queue.unacked.delete(ended.message.seq);
     standIn.unacked -= 1;
+    this.#unackedBytes -= publication.size;
     if (!publication.isCaused) this.unackedFirst -= 1;
     const { ack, outcome } = ended;
     if (ack !== null || error?.isRefusal || queue.outbox.inFlight === 0) {

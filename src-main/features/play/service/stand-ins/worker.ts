@@ -199,6 +199,7 @@ export class Worker {
     const { handler } = job.match ?? {};
     const dueAt = job.workFrom + handlers.scaled(handler, 'workMs', knobs.handleMs);
     if (dueAt > now) return this.#wakeAt(dueAt, now);
+    if (handler?.results.length && !this.#standIn.sender.hasRoom) return false;
 
     const hasFailed = Math.random() < handlers.scaled(handler, 'failShare', knobs.failShare);
     this.#free(job, Math.max(dueAt, now - CATCH_UP_MS), !hasFailed);
