@@ -1,7 +1,8 @@
 import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync } from 'node:fs';
-import { startWatchdog } from './watchdog.ts';
+import { RunMark } from './run-mark.ts';
+import { startWatchdog, type Watchdog } from './watchdog.ts';
 
 const GRACE_MS = 2_000;
 const isWindows = process.platform === 'win32';
@@ -18,7 +19,7 @@ export interface Launch {
   input?: string | undefined;
 }
 
-/** One run of a command, with all processes that it starts. It never outlives this process. */
+/** One run of a command, with all processes that it starts, also those that leave its group. It never outlives this process. */
 export class ProcessGroup {
   /** How the command has ended by itself: "exit code 1". */
   ended: string | null = null;
@@ -26,28 +27,32 @@ export class ProcessGroup {
   readonly startedAt = Date.now();
   endedAt: number | null = null;
   readonly #child: ChildProcess;
-  readonly #stopWatchdog: (() => void) | null;
+  readonly #watchdog: Watchdog | null;
   #isKilled = false;
 
   constructor(
     { words: [file = '', ...args], isShellLine, cwd, env: { ELECTRON_RUN_AS_NODE: _, ...env }, input }: Launch,
     on: { output(text: string, from: 'stdout' | 'stderr'): void; end?(): void },
   ) {
+    const mark = new RunMark();
     // Only Jetlab's own program needs that variable. It would turn a user's Electron app into Node.
     const options = {
-      env: file === process.execPath && process.versions['electron'] ? { ...env, ELECTRON_RUN_AS_NODE: '1' } : env,
+      env: {
+        ...env,
+        ...mark.variable,
+        ...(file === process.execPath && process.versions['electron'] && { ELECTRON_RUN_AS_NODE: '1' }),
+      },
       cwd,
       windowsHide: true,
     };
     // On Windows, npm and similar commands are scripts, which need a shell. Elsewhere a separate process group lets one
     // signal reach all processes.
-    this.#child = isShellLine
-      ? spawn(file, { ...options, shell: true, detached: !isWindows })
-      : isWindows
-        ? spawn([file, ...args].map(quoted).join(' '), { ...options, shell: true })
-        : spawn(file, args, { ...options, detached: true });
+    const [program = '', ...rest] = mark.limited(isShellLine ? ['/bin/sh', '-c', file] : [file, ...args], options);
+    this.#child = isWindows
+      ? spawn(isShellLine ? file : [file, ...args].map(quoted).join(' '), { ...options, shell: true })
+      : spawn(program, rest, { ...options, detached: true });
     const { pid, stdin } = this.#child;
-    this.#stopWatchdog = pid === undefined ? null : startWatchdog(pid);
+    this.#watchdog = pid === undefined ? null : startWatchdog(pid, mark);
     // Ignore write errors, which occur if the command does not read its input.
     if (input !== undefined) stdin?.on('error', () => undefined).end(input);
     for (const from of ['stdout', 'stderr'] as const)
@@ -78,21 +83,26 @@ export class ProcessGroup {
   /** Kills the processes at once, like a crash. */
   kill(): void {
     this.#signal('SIGKILL');
-    this.#stopWatchdog?.();
+    void this.#watchdog?.end();
   }
 
   /** Suspends the processes with SIGSTOP, or resumes them with SIGCONT. Does not work on Windows. */
   setStalled(isStalled: boolean): void {
-    if (this.pid !== undefined && this.ended === null) process.kill(-this.pid, isStalled ? 'SIGSTOP' : 'SIGCONT');
+    if (this.pid === undefined || this.ended !== null) return;
+    const signal = isStalled ? 'SIGSTOP' : 'SIGCONT';
+    process.kill(-this.pid, signal);
+    this.#watchdog?.signal(signal);
   }
 
   /** Sends SIGTERM, waits up to `GRACE_MS` for the processes to end, and then kills those that remain. */
   async stop(): Promise<void> {
     const isRunning = this.pid !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
     this.#signal('SIGTERM');
+    this.#watchdog?.signal('SIGTERM');
     // A shell ends at once. Its output closes when its children have ended too.
     if (isRunning) await once(this.#child, 'close', { signal: AbortSignal.timeout(GRACE_MS) }).catch(() => undefined);
     this.kill();
+    await this.#watchdog?.end();
   }
 
   #signal(signal: NodeJS.Signals): void {

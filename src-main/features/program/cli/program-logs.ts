@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
@@ -22,6 +23,7 @@ export async function printOutput(
     const lines = await lab.host.call('runner.lines', { programs, after, limit: Math.max(1, count) });
     after = lines.at(-1)?.id ?? after;
     for (const line of count === 0 ? [] : lines) out.item(line, (style) => outputLine(line, style));
+    if (process.stdout.writableNeedDrain) await once(process.stdout, 'drain');
   };
   await print(limit);
   if (!follow) return;

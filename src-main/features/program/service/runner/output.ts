@@ -9,7 +9,8 @@ export class Output {
   add(program: string, instance: number, from: OutputLine['from'], text: string): void {
     const lines = this.#lines.get(program) ?? [];
     this.#lines.set(program, lines);
-    const plain = stripVTControlCharacters(text.slice(0, MAX_LINE_LENGTH));
+    // Copies the line, because a slice would keep all the output that it was cut from in memory.
+    const plain = Buffer.from(stripVTControlCharacters(text.slice(0, MAX_LINE_LENGTH))).toString();
     lines.push({ id: ++this.#lastId, at: Date.now(), program, instance, from, text: plain });
     // Drops many at once, because each drop moves the whole list.
     if (lines.length > 1.2 * MAX_LINES) lines.splice(0, lines.length - MAX_LINES);
@@ -22,7 +23,7 @@ export class Output {
       write: (text: string, from: keyof typeof rests): void => {
         const lines = (rests[from] + text).split(/\r?\n|\r/);
         rests[from] = lines.pop()?.slice(0, MAX_LINE_LENGTH) ?? '';
-        for (const line of lines) this.add(program, instance, from, line);
+        for (const line of lines.slice(-MAX_LINES)) this.add(program, instance, from, line);
       },
       end: (): void => {
         for (const from of ['stdout', 'stderr'] as const) {
