@@ -3,6 +3,7 @@ import { closeSync, mkdirSync, openSync } from 'node:fs';
 import module from 'node:module';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
+import { commandError } from '#domain/command-errors.ts';
 import { Emitter } from '#domain/emitter.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
@@ -13,8 +14,16 @@ import type { ClientListeners, LinkMode, LinkSpec, LinkStats, PortLogin } from '
 import type { ObservedPublish } from '../program/index.ts';
 import type { ServerSignal } from '../server/server-signal.ts';
 import { CallClient } from './call-client.ts';
-import { ProgramClient } from './program-client.ts';
-import { FromBrokerHost, LinkStatsList, Spawned, type NodeExit, type Request, type ServerSpec } from './protocol.ts';
+import { ProgramClient, type Wait } from './program-client.ts';
+import {
+  FromBrokerHost,
+  LinkStatsList,
+  Spawned,
+  systemNow,
+  type NodeExit,
+  type Request,
+  type ServerSpec,
+} from './protocol.ts';
 
 /**
  * Time limit for the broker host's ready message, long enough for a busy machine. If the broker host exits early, the
@@ -23,6 +32,8 @@ import { FromBrokerHost, LinkStatsList, Spawned, type NodeExit, type Request, ty
 const LAUNCH_DEADLINE_MS = 30_000;
 /** Time limit for the broker host to answer a request, so that a frozen broker host cannot freeze the lab. */
 const ANSWER_DEADLINE_MS = 10_000;
+/** The share of that time within which the broker host must begin. The rest is for the work and the way back. */
+const START_SHARE = 0.8;
 
 /**
  * The host's handle to the broker host. Every promise rejects with `broker-host-gone` when the broker host
@@ -70,6 +81,8 @@ export interface BrokerHost {
   followLog(nodes: string[], listener: (lines: LogLine[], dropped: number) => void): () => void;
   /** Adds a listener for an unexpected exit of the broker host. */
   onClosed(listener: (reason: string) => void): () => void;
+  /** Adds a listener for errors that nothing in the broker host has handled. It keeps running. */
+  onFailure(listener: (error: JetlabError) => void): () => void;
   /** Stops the servers, closes the links, and ends the broker host. The servers get one second to stop gracefully. */
   close(): Promise<void>;
 }
@@ -114,11 +127,11 @@ export async function launchBrokerHost(options: LaunchOptions): Promise<BrokerHo
 interface Waiting {
   resolve(value: unknown): void;
   reject(error: Error): void;
-  deadline: NodeJS.Timeout;
+  release(): void;
 }
 
 class BrokerHostClient implements BrokerHost {
-  readonly programs = new ProgramClient((request) => this.#ask(request));
+  readonly programs = new ProgramClient((request, wait) => this.#ask(request, wait));
   readonly calls = new CallClient((request) => this.#ask(request));
   readonly #child: ChildProcess;
   readonly #answerDeadlineMs: number;
@@ -126,6 +139,7 @@ class BrokerHostClient implements BrokerHost {
   readonly #exitListeners = new Emitter<[exit: NodeExit]>();
   readonly #refusalListeners = new Emitter<[refusal: Refusal]>();
   readonly #closedListeners = new Emitter<[reason: string]>();
+  readonly #failureListeners = new Emitter<[error: JetlabError]>();
   readonly #logListeners = new Map<number, (lines: LogLine[], dropped: number) => void>();
   readonly #isReady = Promise.withResolvers<void>();
   readonly #hasEnded = Promise.withResolvers<void>();
@@ -222,6 +236,10 @@ class BrokerHostClient implements BrokerHost {
     return this.#closedListeners.on(listener);
   }
 
+  onFailure(listener: (error: JetlabError) => void): () => void {
+    return this.#failureListeners.on(listener);
+  }
+
   async close(): Promise<void> {
     if (this.#goneBecause !== null) return;
     this.#closing = true;
@@ -230,20 +248,34 @@ class BrokerHostClient implements BrokerHost {
     await this.#hasEnded.promise.finally(() => clearTimeout(force));
   }
 
-  #ask(request: Request): Promise<unknown> {
+  /** A request that times out, or whose signal aborts, is cancelled. */
+  #ask(request: Request, { waitsMs = 0, signal }: Wait = {}): Promise<unknown> {
+    if (signal?.aborted) return Promise.reject(commandError('host-disconnected', {}));
     if (this.#goneBecause !== null) {
       return Promise.reject(labError('broker-host-gone', { reason: this.#goneBecause }));
     }
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
-      const deadline = setTimeout(() => {
-        this.#waiting.delete(id);
-        const what = `The broker host's answer to ${request.do}`;
-        const seconds = this.#answerDeadlineMs / 1000;
-        reject(labError('not-ready-in-time', { what, seconds, lastSeen: 'no answer' }));
-      }, this.#answerDeadlineMs);
-      this.#waiting.set(id, { resolve, reject, deadline });
-      this.#child.send({ t: 'ask', id, request }, (error) => {
+      const cancel = (error: Error): void => {
+        if (this.#settle(id) === undefined) return;
+        this.#child.send({ t: 'cancel', id }, () => undefined);
+        reject(error);
+      };
+      const withinMs = this.#answerDeadlineMs + waitsMs;
+      const what = `The broker host's answer to ${request.do}`;
+      const timeOut = () =>
+        cancel(labError('not-ready-in-time', { what, seconds: withinMs / 1000, lastSeen: 'no answer' }));
+      // If this process was the busy one, the answer is there but not read yet.
+      const deadline = setTimeout(() => setImmediate(timeOut), withinMs);
+      const onAbort = () => cancel(commandError('host-disconnected', {}));
+      signal?.addEventListener('abort', onAbort);
+      const release = (): void => {
+        clearTimeout(deadline);
+        signal?.removeEventListener('abort', onAbort);
+      };
+      this.#waiting.set(id, { resolve, reject, release });
+      const startBy = systemNow() + START_SHARE * this.#answerDeadlineMs;
+      this.#child.send({ t: 'ask', id, request, startBy }, (error) => {
         if (error) this.#settle(id)?.reject(labError('broker-host-gone', { reason: error.message }));
       });
     });
@@ -252,7 +284,7 @@ class BrokerHostClient implements BrokerHost {
   #settle(id: number): Waiting | undefined {
     const waiting = this.#waiting.get(id);
     this.#waiting.delete(id);
-    clearTimeout(waiting?.deadline);
+    waiting?.release();
     return waiting;
   }
 
@@ -271,6 +303,9 @@ class BrokerHostClient implements BrokerHost {
         return this.#settle(message.id)?.resolve(message.value);
       case 'refused':
         return this.#settle(message.id)?.reject(JetlabError.fromData(message.error as ErrorData));
+      case 'failure':
+        this.#failureListeners.emit(JetlabError.fromData(message.error as ErrorData));
+        return;
       case 'exit':
         this.#exitListeners.emit(message.exit);
         return;

@@ -77,6 +77,21 @@ test.skipIf(process.platform === 'win32')('the broker host ignores Ctrl-C and a 
   expect(lab.state('n1').at).toBe('ready');
 });
 
+test.skipIf(process.platform === 'win32')('a request that has timed out is not carried out later', async () => {
+  const entry = fileURLToPath(new URL('./main.ts', import.meta.url));
+  const host = await launchBrokerHost({ entry, runFile: join(dir, 'run.json'), logDir: dir, answerDeadlineMs: 1_500 });
+  const ports = { client: 1, directClient: 2, route: 3, monitor: 4 };
+  process.kill(host.pid, 'SIGSTOP');
+
+  const started = host.spawnServer({ node: 'n1', program: '/bin/sh', configPath: 'sleep 60', dir, ports });
+  await expect(started).rejects.toMatchObject({ code: 'not-ready-in-time' });
+  process.kill(host.pid, 'SIGCONT');
+  await host.linkStats();
+
+  await expect(host.signalServer('n1', 'kill')).rejects.toMatchObject({ code: 'node-wrong-state' });
+  await host.close();
+});
+
 test('SIGTERM to the broker host also ends its servers', async () => {
   await using lab = await startTestCluster({ servers: 1, dir });
   const server = lab.pid('n1');

@@ -9,11 +9,13 @@
  * detached, so that Ctrl-C in the parent's terminal does not reach it. When the parent ends, the IPC channel closes.
  */
 import { rm } from 'node:fs/promises';
+import { labError } from '#domain/lab/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { outliveErrors } from '../process/outlive-errors.ts';
 import { OwnedLinks } from './owned-links.ts';
 import { OwnedServers } from './owned-servers.ts';
 import { identifyProcess } from './process-identity.ts';
-import { ToBrokerHost, type FromBrokerHost } from './protocol.ts';
+import { isCancellable, systemNow, ToBrokerHost, type FromBrokerHost } from './protocol.ts';
 import { RequestHandler } from './request-handler.ts';
 
 const [runFile, parentPid, ...temporary] = process.argv.slice(2);
@@ -36,18 +38,25 @@ const handler = new RequestHandler({
   close: endAll,
 });
 
+/** The requests that are being carried out, by id. */
+const open = new Map<number, AbortController>();
+
 process.on('message', (message) => void answer(message));
-process.on('disconnect', () => void endAndExit(0));
-process.on('SIGTERM', () => void endAndExit(0));
+process.on('disconnect', () => void endAndExit());
+process.on('SIGTERM', () => void endAndExit());
 // Ignores the signals of the terminal. They are meant for the parent, which decides what to do.
 process.on('SIGINT', () => undefined);
 process.on('SIGHUP', () => undefined);
-process.on('uncaughtException', (error) => void failed(error));
-process.on('unhandledRejection', (error) => void failed(error));
+// The log is a file, and its disk can be full.
+process.stderr.on('error', () => undefined);
+outliveErrors((error) => {
+  void send({ t: 'failure', error: toErrorData(error, 'The broker host') });
+  process.stderr.write(`${new Date().toISOString()} ${error.stack}\n`);
+});
 
 void noteOwners(Number(parentPid));
 if (process.connected) await send({ t: 'ready' });
-else await endAndExit(0);
+else await endAndExit();
 
 /**
  * Records the start times of this process and its parent. On Windows this takes up to a second, so the caller does not
@@ -67,13 +76,19 @@ async function answer(message: unknown): Promise<void> {
     process.stderr.write(`${new Date().toISOString()} a request that cannot be read: ${asked.error.message}\n`);
     return;
   }
-  const { id, request } = asked.data;
+  if (asked.data.t === 'cancel') return open.get(asked.data.id)?.abort();
+  const { id, request, startBy } = asked.data;
+  const cancel = new AbortController();
+  open.set(id, cancel);
   try {
-    const value = await handler.handle(request);
+    // A process that was frozen or busy reads the request before its cancellation.
+    if (systemNow() > startBy && isCancellable(request)) throw labError('broker-host-late', { request: request.do });
+    const value = await handler.handle(request, cancel.signal);
     await send({ t: 'done', id, value });
   } catch (error) {
     await send({ t: 'refused', id, error: toErrorData(error, request.do) });
   }
+  open.delete(id);
   if (request.do === 'close') process.exit(0);
 }
 
@@ -94,12 +109,6 @@ async function endAll(): Promise<void> {
   await Promise.allSettled(gone);
 }
 
-async function endAndExit(code: number): Promise<void> {
-  await endAll();
-  process.exit(code);
-}
-
-async function failed(error: unknown): Promise<void> {
-  process.stderr.write(`${new Date().toISOString()} ${error instanceof Error ? error.stack : String(error)}\n`);
-  await endAndExit(1);
+async function endAndExit(): Promise<void> {
+  await endAll().finally(() => process.exit(0));
 }

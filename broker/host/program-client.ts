@@ -1,6 +1,6 @@
 import { randomUUID } from 'node:crypto';
 import { z } from 'zod';
-import { Debugged, type DebugMode, type RepeatedMessage } from '#domain/program/debug.ts';
+import { Debugged, NEXT_PULL_MS, type DebugMode, type RepeatedMessage } from '#domain/program/debug.ts';
 import type { Ledger } from '#domain/program/ledger.ts';
 import { Program } from '#domain/program/program.ts';
 import { TripState, type Trip } from '#domain/program/trip.ts';
@@ -14,12 +14,20 @@ export interface PublishCounts {
   end(): Promise<ObservedPublish[]>;
 }
 
+export interface Wait {
+  /** How long the request may wait in the broker host, beyond the usual time for an answer. */
+  waitsMs?: number;
+  signal?: AbortSignal | undefined;
+}
+
+type Ask = (request: Request, wait?: Wait) => Promise<unknown>;
+
 /** Lets the host ask the broker host about the user's programs, whose traffic passes the client links. */
 export class ProgramClient {
-  readonly #ask: (request: Request) => Promise<unknown>;
+  readonly #ask: Ask;
   readonly #watches = new Set<{ needs: 'counts' | 'ledger' }>();
 
-  constructor(ask: (request: Request) => Promise<unknown>) {
+  constructor(ask: Ask) {
     this.#ask = ask;
   }
 
@@ -85,8 +93,8 @@ export class ProgramClient {
    *
    * @param stored the message as its stream has it, for the case that the log lacks a part
    */
-  async deliverAgain(call: number, stored: RepeatedMessage | null): Promise<number> {
-    return z.number().parse(await this.#ask({ do: 'deliver-again', call, stored }));
+  async deliverAgain(call: number, stored: RepeatedMessage | null, signal?: AbortSignal): Promise<number> {
+    return z.number().parse(await this.#ask({ do: 'deliver-again', call, stored }, { waitsMs: NEXT_PULL_MS, signal }));
   }
 
   async setTrip(id: string, trip: Trip): Promise<void> {

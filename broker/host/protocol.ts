@@ -126,7 +126,22 @@ export const Request = z.discriminatedUnion('do', [
 ]);
 export type Request = z.infer<typeof Request>;
 
-export const ToBrokerHost = z.object({ t: z.literal('ask'), id: z.number().int(), request: Request });
+/** Milliseconds on a clock that all processes of the machine share, and that nobody can set. */
+export const systemNow = (): number => Number(process.hrtime.bigint() / 1_000_000n);
+
+/** These only free something or pass on what the host knows. Nobody would repeat them, so they are done however late. */
+const ALWAYS_DONE = /^(?:close|end-|unfollow-|note-|set-groups|watch-programs|configure-log)/;
+
+/** Whether the broker host leaves a request undone once the host has stopped waiting for it. */
+export function isCancellable(request: Request): boolean {
+  return !ALWAYS_DONE.test(request.do);
+}
+
+export const ToBrokerHost = z.discriminatedUnion('t', [
+  /** `startBy` is a time of `systemNow`. */
+  z.object({ t: z.literal('ask'), id: z.number().int(), request: Request, startBy: z.number() }),
+  z.object({ t: z.literal('cancel'), id: z.number().int() }),
+]);
 export type ToBrokerHost = z.infer<typeof ToBrokerHost>;
 
 export const LinkStatsList = z.array(
@@ -169,20 +184,23 @@ export const NodeExit = z.object({
 });
 export type NodeExit = z.infer<typeof NodeExit>;
 
+const SentError = z.object({
+  code: z.string(),
+  message: z.string(),
+  help: z.string(),
+  details: z.record(z.string(), z.unknown()),
+  cause: z.string().optional(),
+});
+
 export const FromBrokerHost = z.discriminatedUnion('t', [
   z.object({ t: z.literal('ready') }),
   z.object({ t: z.literal('done'), id: z.number().int(), value: z.unknown() }),
   z.object({
     t: z.literal('refused'),
     id: z.number().int(),
-    error: z.object({
-      code: z.string(),
-      message: z.string(),
-      help: z.string(),
-      details: z.record(z.string(), z.unknown()),
-      cause: z.string().optional(),
-    }),
+    error: SentError,
   }),
+  z.object({ t: z.literal('failure'), error: SentError }),
   z.object({ t: z.literal('exit'), exit: NodeExit }),
   z.object({ t: z.literal('refusal'), refusal: Refusal }),
   z.object({

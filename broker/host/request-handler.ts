@@ -23,11 +23,12 @@ export class RequestHandler {
   }
 
   /** Carries out a request, and returns its result; `null` for a request that has none. */
-  async handle(request: Request): Promise<unknown> {
+  async handle(request: Request, cancelled: AbortSignal): Promise<unknown> {
     const { servers, links } = this.#owned;
     switch (request.do) {
       case 'open-links':
         await links.open(request.specs);
+        if (cancelled.aborted) await links.close(request.specs.map(({ id }) => id));
         return null;
       case 'close-links':
         await links.close(request.links);
@@ -91,7 +92,7 @@ export class RequestHandler {
       case 'debugged':
         return links.programs.debugged();
       case 'deliver-again':
-        return links.programs.deliverAgain(request.call, request.stored);
+        return links.programs.deliverAgain(request.call, request.stored, cancelled);
       case 'programs':
         return links.programs.programs();
       case 'program-names':
@@ -105,9 +106,12 @@ export class RequestHandler {
         return links.programs.tripState(request.id);
       case 'end-trip':
         return links.programs.endTrip(request.id);
-      case 'spawn-server':
+      case 'spawn-server': {
         links.siteTimeouts.setPaused(request.spec.node, false);
-        return servers.spawn(request.spec);
+        const spawned = await servers.spawn(request.spec);
+        if (cancelled.aborted) servers.signal(request.spec.node, 'kill');
+        return spawned;
+      }
       case 'signal-server':
         servers.signal(request.node, request.how);
         links.siteTimeouts.setPaused(request.node, request.how === 'stop');

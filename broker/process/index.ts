@@ -1,4 +1,5 @@
 /** The user's own commands as processes: starting them, ending them with their children, and knowing their connections. */
 
+export { outliveErrors } from './outlive-errors.ts';
 export { ProcessGroup, type Launch } from './process-group.ts';
 export { ownerOfSocket, type Owner } from './socket-owner.ts';

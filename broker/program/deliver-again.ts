@@ -22,6 +22,7 @@ const SUBSCRIBES_MS = 5_000;
 export async function deliverAgain(
   call: CallRecord,
   stored: RepeatedMessage | null,
+  cancelled: AbortSignal,
   taps: () => Tap[],
 ): Promise<number> {
   const repeat = repeatOf(call, stored);
@@ -46,9 +47,10 @@ export async function deliverAgain(
             pulled.resolve(again);
           }),
     );
-    const again = await Promise.race([pulled.promise, delay(POLL_MS, null)]);
+    const again = await Promise.race([pulled.promise, delay(POLL_MS, null, { signal: cancelled }).catch(() => null)]);
     for (const end of ends) end();
     if (again !== null) return again.id;
+    if (cancelled.aborted) throw refusal('The request was cancelled.', 'Try it again.');
     if (performance.now() - startedAt < (ends.length > 0 ? NEXT_PULL_MS : SUBSCRIBES_MS)) continue;
     const source = call.consumer ? `${call.consumer.stream}/${call.consumer.name}` : call.subject;
     if (taps().length === 0) throw refusal(`${program} is not connected.`, 'Start it, and try again.');

@@ -133,13 +133,13 @@ export class ObservedPrograms {
    *
    * @throws JetlabError `not-repeated`
    */
-  async deliverAgain(id: number, stored: RepeatedMessage | null): Promise<number> {
+  async deliverAgain(id: number, stored: RepeatedMessage | null, cancelled: AbortSignal): Promise<number> {
     const call = this.#log.find(id);
     if (call === undefined || this.#watch === 'ledger') {
       const reason = call === undefined ? 'The call log has dropped that call.' : JUDGED;
       throw programError('not-repeated', { reason, wayOut: 'Try it with a later message.' });
     }
-    return deliverAgain(call, stored, () =>
+    return deliverAgain(call, stored, cancelled, () =>
       [...(this.#known.get(call.client.program)?.open ?? [])].flatMap(({ tap, client }) =>
         whyNoTrips([client]) === null ? (tap ?? []) : [],
       ),

@@ -7,6 +7,7 @@ import { openLabTools, type LabToolOptions } from './open-lab-tools.ts';
 import { openLab } from './open-lab.ts';
 import { openPlatform, type Platform, type PlatformOptions } from './open-platform.ts';
 import { openServers, type ServersOptions } from './open-servers.ts';
+import { failureReporter } from './report-failure.ts';
 
 export type CoreOptions = PlatformOptions & ServersOptions & LabToolOptions;
 
@@ -31,6 +32,8 @@ export interface Core {
    */
   slept(from: number, to: number): void;
   log: Platform['log'];
+  /** Logs and shows an error that nothing has handled. */
+  reportFailure(error: Error): void;
   /** Stops the load, servers and links, then releases the workspace. */
   close(): Promise<void>;
 }
@@ -64,6 +67,7 @@ async function openServices(options: CoreOptions, ends: AsyncDisposableStack): P
 
   const { router, stores, log } = platform;
   const { lab, recordings, sleeps } = opened;
+  const reportFailure = failureReporter(log, lab);
   router.begin();
   recordings.record({
     source: (name) => (name === 'consumer.list' ? router.source(name, { stream: null }) : router.source(name, null)),
@@ -79,5 +83,6 @@ async function openServices(options: CoreOptions, ends: AsyncDisposableStack): P
     shutdownAsked: shutdown.promise,
     slept: (from, to) => sleeps.slept(from, to),
     log,
+    reportFailure,
   };
 }

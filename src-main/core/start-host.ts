@@ -1,3 +1,4 @@
+import { outliveErrors } from '#broker/process/index.ts';
 import { serveMetrics } from '#features/metrics/service/metrics-server.ts';
 import { startControlServer, type ControlServer } from '#platform/control/control-server.ts';
 import { openPageServer, type PageServer } from '#platform/control/page-server.ts';
@@ -25,12 +26,7 @@ export interface RunningHost {
  */
 export async function startHost(options: HostOptions): Promise<RunningHost> {
   const core = await createCore({ ...options, serveMetrics });
-  // Writes an unexpected error to the log. The process still exits, and the broker host stops the servers.
-  const notify = (error: unknown): void =>
-    core.log.write('error', 'the host stopped because of an error', {
-      stack: error instanceof Error ? error.stack : String(error),
-    });
-  process.on('uncaughtExceptionMonitor', notify);
+  const outliving = outliveErrors(core.reportFailure);
   const { runFile, lastAddress } = workspaceFiles(options.workspaceDir);
   const { hostKind, version, rendererDir, port } = options;
   let control: ControlServer;
@@ -38,7 +34,7 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
     const pages = options.pages ?? (await openPageServer({ rendererDir, port, lastAddress }));
     control = startControlServer(pages, { hostFor: core.hostFor, runFile, lastAddress, hostKind, version });
   } catch (error) {
-    process.off('uncaughtExceptionMonitor', notify);
+    outliving[Symbol.dispose]();
     await core.close();
     throw error;
   }
@@ -50,7 +46,7 @@ export async function startHost(options: HostOptions): Promise<RunningHost> {
       closing ??= control
         .close()
         .then(() => core.close())
-        .finally(() => process.off('uncaughtExceptionMonitor', notify));
+        .finally(() => outliving[Symbol.dispose]());
       return closing;
     },
   };

@@ -1,5 +1,6 @@
 import { spawn } from 'node:child_process';
 import { app, dialog } from 'electron';
+import { outliveErrors } from '#broker/process/index.ts';
 import { ownAppImage } from '#platform/workspace/app-image.ts';
 
 /** How long to wait for the lab to close. Then the app exits anyway, and the broker host stops the servers. */
@@ -12,12 +13,12 @@ interface Life {
 }
 
 /**
- * Makes the app close the lab before it exits, waiting at most 15 s. Also makes the app exit after an unexpected error.
- * Electron would keep running, although the error may have broken a part of the host.
+ * Makes the app close the lab before it exits, waiting at most 15 s. An app that has no host of its own exits after
+ * an unexpected error, which ends no lab. A host outlives such errors.
  *
  * @param options.again the arguments for relaunching the app with the same options
  */
-export function endCleanly(options: { log: string; again: readonly string[]; close: () => Promise<void> }): Life {
+export function endCleanly(options: { again: readonly string[]; close: () => Promise<void> }): Life {
   let state: 'running' | 'closing' | 'closed' = 'running';
   let isBroken = false;
   let startsAgain = false;
@@ -35,19 +36,10 @@ export function endCleanly(options: { log: string; again: readonly string[]; clo
   const giveUp = (error: Error): void => {
     if (isBroken) return;
     isBroken = true;
-    dialog.showErrorBox(
-      'Jetlab stops because of an error',
-      `${error.message}\n\nThe log has the details: ${options.log}`,
-    );
+    dialog.showErrorBox('Jetlab stops because of an error', error.stack ?? error.message);
     void close().then(() => app.exit(1));
   };
-  process.on('uncaughtException', giveUp);
-  process.on('unhandledRejection', (reason) => {
-    const error = reason instanceof Error ? reason : new Error(String(reason));
-    // Electron only warns about unhandled rejections, so this passes them to the host's log.
-    (process as NodeJS.EventEmitter).emit('uncaughtExceptionMonitor', error);
-    giveUp(error);
-  });
+  outliveErrors(giveUp);
   return {
     get isEnding() {
       return state !== 'running';

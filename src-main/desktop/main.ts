@@ -5,7 +5,6 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import type { Alert } from '#features/health/model/alert.ts';
 import { ensureWritableFolder } from '#platform/workspace/folder.ts';
-import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { prepareProcess } from '#platform/workspace/prepare-process.ts';
 import { showAlerts } from './alerts.ts';
 import { registerAppScheme, serveAppPages } from './app-protocol.ts';
@@ -80,7 +79,6 @@ async function run(): Promise<void> {
   const fallback = new BrowserFallback(options.workspaceDir);
   let windows: AppWindows | null = null;
   const life = endCleanly({
-    log: workspaceFiles(options.workspaceDir).hostLog,
     again: options.again,
     close: async () => {
       windows?.end();

@@ -91,6 +91,10 @@ const catalogue = {
     message: `The process that runs the servers has ended (${d.reason}). The servers end with it.`,
     help: 'Start the cluster again. Your stored data is safe.',
   }),
+  'broker-host-late': (d: { request: string }) => ({
+    message: `The broker host was too busy to begin ${d.request} in time, so it has not done it.`,
+    help: 'Try it again.',
+  }),
   'not-ready-in-time': (d: { what: string; seconds: number; lastSeen: string }) => ({
     message: `${d.what} took longer than ${d.seconds} s. Last state: ${d.lastSeen}.`,
     help: 'Look at the state of the nodes and at their logs, then try again.',

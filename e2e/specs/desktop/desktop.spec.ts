@@ -246,7 +246,7 @@ test('files and links open in their screens, and a link changes nothing', async 
   await expect(page).toHaveURL(/\/kv$/);
 });
 
-test('a start during the end opens the app again, and an unexpected error ends it', async ({ startApp, lab }) => {
+test('a start during the end opens the app again, and it outlives an unexpected error', async ({ startApp, lab }) => {
   test.skip(hasElectron, 'the second app would outlive the test, and nobody answers the message of the system');
   const first = await startApp({ env: noServer });
   await first.window();
@@ -259,10 +259,9 @@ test('a start during the end opens the app again, and an unexpected error ends i
   expect(await first.ended).toBe(0);
 
   const second = await startApp({ env: noServer });
-  await second.window();
+  const page = await second.window();
   await second.evaluate(() => void Promise.reject(new Error('a part is missing')));
-  expect(await second.ended).toBe(1);
-  expect(second.output).toMatch(/Jetlab stops because of an error\s+a part is missing[^]*host\.log/);
+  await expect(page.getByText('a part is missing. The lab keeps running.')).toBeVisible();
   expect(await readFile(join(lab.workspace, 'host.log'), 'utf8')).toContain('Error: a part is missing');
 });
 

@@ -201,8 +201,8 @@ export class AlertService {
   #keep(snoozes: Snooze[]): void {
     const now = this.#now();
     const kept = snoozes.filter((snooze) => isOn(snooze, now));
-    this.#snoozes.set(kept);
     this.#options.store.write(SNOOZES_KEY, kept);
+    this.#snoozes.set(kept);
   }
 
   #take(at: number): boolean {

@@ -40,8 +40,8 @@ export class MetricsService implements AsyncDisposable {
       'metrics.address': () => this.#address,
       'metrics.read': async () => ({ text: await this.#read() }),
       'metrics.serve': ({ isOn, port = this.#wanted.port }) => {
+        options.store.write(METRICS_KEY, { isOn, port });
         this.#wanted = { isOn, port };
-        options.store.write(METRICS_KEY, this.#wanted);
         return this.#open();
       },
     });

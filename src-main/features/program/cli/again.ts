@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { pollUntil } from '#broker/wait/index.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { withLab, type Lab } from '#cli/lab.ts';
+import { withOwnedWork, type Lab } from '#cli/lab.ts';
 import { MAX_PAGE } from '#domain/call/call-log.ts';
 import type { Call } from '#domain/call/call.ts';
 import { programError } from '#domain/program/errors.ts';
@@ -21,13 +21,18 @@ export function againCommand(command: Command, cli: () => Cli): void {
     .action((program: string, stream: string | undefined, sequence: string | undefined, { id }: { id?: number }) => {
       if (stream !== undefined && !/^\d+$/.test(sequence ?? ''))
         command.error('error: write the sequence after the stream, as a number', { code: 'commander.missingArgument' });
-      return withLab(cli(), async (lab) => {
+      return withOwnedWork(cli(), async (lab) => {
         const isMeant = (call: Call): boolean =>
           id === undefined
             ? stream === undefined || (call.stream === stream && call.sequence === Number(sequence))
             : true;
         const before = await findCall(lab, program, id, isMeant);
-        const started = await lab.host.call('debug.deliverAgain', { call: before.id });
+        const remark = () =>
+          cli().out.isJson || cli().out.remark(`Waiting for ${program} to ask for messages. Ctrl C cancels.`);
+        const waiting = setTimeout(remark, ANSWER_MS);
+        const started = await lab.host
+          .call('debug.deliverAgain', { call: before.id })
+          .finally(() => clearTimeout(waiting));
         const read = async () => (await lab.host.call('calls.detail', { id: started.call })).call;
         const again = await pollUntil(read, ({ level }) => level !== 'open', { timeoutMs: ANSWER_MS, everyMs: 20 });
         const output = await lab.host.call('runner.lines', {

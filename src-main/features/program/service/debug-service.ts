@@ -5,7 +5,7 @@ import { programError } from '#domain/program/errors.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';
 import { polled } from '#platform/rpc/polled.ts';
-import { serve, type Served, type ValueSource } from '#platform/rpc/serve.ts';
+import { serve, type Caller, type Served, type ValueSource } from '#platform/rpc/serve.ts';
 import { debug } from '../contract/runner.ts';
 import { callError } from '../model/errors.ts';
 
@@ -49,7 +49,7 @@ export class DebugService implements Disposable {
         await this.#tellLinks();
         return this.#list();
       },
-      'debug.deliverAgain': async ({ call }, { actor }) => ({ call: await this.#deliverAgain(call, actor) }),
+      'debug.deliverAgain': async ({ call }, caller) => ({ call: await this.#deliverAgain(call, caller) }),
     });
   }
 
@@ -102,11 +102,11 @@ export class DebugService implements Disposable {
     if (!known.includes(name)) throw programError('program-unknown', { name, known });
   }
 
-  async #deliverAgain(id: number, actor: Actor): Promise<number> {
+  async #deliverAgain(id: number, { actor, gone }: Caller): Promise<number> {
     const { lab, recorder } = this.#parts;
     const detail = await (await lab.run.callLog()).detail(id);
     if (detail === null) throw callError('call-unknown', { id });
-    const again = await lab.run.host.programs.deliverAgain(id, await this.#stored(detail));
+    const again = await lab.run.host.programs.deliverAgain(id, await this.#stored(detail), gone);
     const { program, target } = detail.call;
     recorder.add({
       lane: 'actions',

@@ -53,8 +53,9 @@ export function addDiscoverCommand(design: Command, cli: () => Cli): void {
         if (watch.at === 'ended' && watch.error !== null) throw JetlabError.fromData(watch.error as ErrorData);
         const name = out === undefined ? 'discovered' : parse(out).name;
         const report = await lab.host.call('traffic.report', { plan: text === null ? null : { text }, name });
-        file?.write(report.text);
         cli().out.answer({ watch, ...report }, (style) => trafficLines(watch, report, options.fields === true, style));
+        if (watch.at === 'ended' && watch.unsaved !== undefined) cli().out.remark(watch.unsaved);
+        file?.write(report.text);
         const unused = /^ {2}- name: (?:KV|OBJ)_/m.test(report.text) ? ' that no program uses' : '';
         if (out !== undefined)
           cli().out.remark(`Wrote ${out}. It leaves out key-value buckets and object stores${unused}.`);

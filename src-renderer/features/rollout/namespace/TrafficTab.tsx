@@ -57,6 +57,11 @@ export function TrafficTab() {
         </div>
       )}
       {watch && watch.at !== 'idle' && watch.error && <ErrorNote error={watch.error as ErrorData} />}
+      {watch?.at === 'ended' && watch.unsaved && (
+        <Note kind="late" title="Not saved">
+          {watch.unsaved}
+        </Note>
+      )}
       {error && <ErrorNote error={error} />}
       {report && (
         <Panel

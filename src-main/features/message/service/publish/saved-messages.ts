@@ -51,6 +51,8 @@ export class SavedMessages {
   }
 
   clearHistory(): void {
+    this.#store.write({ ...PUBLISH_HISTORY_KEY, isSavedByUser: true }, []);
+    // Also replaces an earlier write that still waits for the disk.
     this.#setHistory([]);
   }
 

@@ -39,7 +39,7 @@ export class Runner implements AsyncDisposable {
   readonly #started = new Map<string, StartedProgram>();
   /** The lines that the user has agreed to. */
   readonly #agreed = new Set<string>();
-  readonly #own: Set<string>;
+  #own: Set<string>;
   readonly #lent = new Set<string>();
   readonly #claims = new Map<number, string | null>();
   /** For a program that stands in a played design: its login there, and whether it ran before. */
@@ -232,8 +232,10 @@ export class Runner implements AsyncDisposable {
 
   #setOwn(specs: readonly ProgramSpec[], isOwn: boolean): void {
     if (specs.every(({ name }) => this.#own.has(name) === isOwn)) return;
-    for (const { name } of specs) this.#own[isOwn ? 'add' : 'delete'](name);
-    replaceFile(this.#parts.file, `${JSON.stringify({ version: 1, own: [...this.#own] })}\n`);
+    const own = new Set(this.#own);
+    for (const { name } of specs) own[isOwn ? 'add' : 'delete'](name);
+    replaceFile(this.#parts.file, `${JSON.stringify({ version: 1, own: [...own] })}\n`);
+    this.#own = own;
   }
 
   #describe(spec: ProgramSpec): RunnerProgram {

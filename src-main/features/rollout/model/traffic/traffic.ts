@@ -23,6 +23,8 @@ export const TrafficWatch = z.discriminatedUnion('at', [
      */
     share: z.number(),
     error: ErrorValue.nullable(),
+    /** Says why the result could not be saved in the workspace. */
+    unsaved: z.string().optional(),
   }),
 ]);
 export type TrafficWatch = z.infer<typeof TrafficWatch>;

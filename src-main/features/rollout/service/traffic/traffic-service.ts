@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile, unwritable } from '#broker/files/index.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { isAckSubject } from '#domain/consumer/ack-subject.ts';
@@ -160,8 +160,13 @@ export class TrafficService {
       watch.error ??= toErrorData(error, 'traffic.report');
     }
     this.#running = null;
-    this.#watch.set({ ...watch, at: 'ended', endedAt: Date.now() });
-    await this.#save();
+    const ended: Started = { ...watch, at: 'ended', endedAt: Date.now() };
+    try {
+      this.#write(ended, this.#observed);
+    } catch (error) {
+      ended.unsaved = `What Jetlab heard was not saved, and is gone when Jetlab ends. ${unwritable(this.#options.file, error).message}`;
+    }
+    this.#watch.set(ended);
     await running.connection.close().catch(() => undefined);
     running.release();
   }
@@ -232,7 +237,10 @@ export class TrafficService {
 
   async #save(): Promise<void> {
     const observed = this.#running === null ? this.#observed : await this.#observe(this.#running);
-    const watch = this.#watch.value;
+    this.#write(this.#watch.value, observed);
+  }
+
+  #write(watch: TrafficWatch, observed: ObservedTraffic | null): void {
     if (observed === null || watch.at === 'idle') return;
     const { file } = this.#options;
     mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
