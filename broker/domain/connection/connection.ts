@@ -24,11 +24,13 @@ export const Connection = z.object({
   /** Whether this is the selected context of the `nats` command line. */
   isSelected: z.boolean(),
   /**
-   * Whether Jetlab may change streams, messages and stores through this connection. If the servers are on another
-   * machine, this is false until the user allows changes.
+   * Whether Jetlab may change streams, messages and stores through this connection. It is false until the
+   * user allows changes, unless the connection is to the lab.
    */
   mayChange: z.boolean(),
-  /** Set while the user allows changes on servers that are not on this machine. */
+  /** Set while Jetlab is connected, and the server is one of the lab. */
+  isLab: z.boolean().optional(),
+  /** Set while the user allows changes. */
   unlocked: z
     .object({
       /**

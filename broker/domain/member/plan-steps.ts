@@ -1,6 +1,6 @@
 import type { NodeName } from '#domain/lab/node.ts';
 import type { PlannedGroup, PlannedStep } from './member-change.ts';
-import { evacuateServer, moveReplica, removeServer, stepDownMeta, stepDownTo } from './requests.ts';
+import { evacuateServer, moveReplica, ON_YOUR_CLUSTER, removeServer, stepDownMeta, stepDownTo } from './requests.ts';
 
 /** Builders for the steps of a change's plan. */
 export const steps = {
@@ -37,7 +37,7 @@ export const steps = {
 
   catchUp: (): PlannedStep => ({
     ...plain('catch-up', 'Wait until the new replicas have caught up'),
-    command: 'nats stream report',
+    command: `nats stream report ${ON_YOUR_CLUSTER}`,
   }),
 
   /**

@@ -9,6 +9,12 @@ export interface Repeatable {
   command: string;
 }
 
+/**
+ * These commands are for the user's own cluster, whose address Jetlab does not know. Without a server, a copied one
+ * would act on whichever context is selected.
+ */
+export const ON_YOUR_CLUSTER = '--server YOUR_SERVER';
+
 /** Moves all replicas off a server. Needs nats-server 2.15. */
 export function evacuateServer(node: string): Repeatable {
   return asRequest({ subject: apiSubjects.evacuateServer, body: { peer: node }, account: 'system' });
@@ -18,7 +24,7 @@ export function evacuateServer(node: string): Repeatable {
 export function removeServer(node: string): Repeatable {
   return {
     request: { subject: apiSubjects.removeServer, body: { peer: node }, account: 'system' },
-    command: `nats server cluster peer-remove ${node}`,
+    command: `nats server cluster peer-remove ${node} ${ON_YOUR_CLUSTER}`,
   };
 }
 
@@ -32,7 +38,7 @@ export function moveReplica(account: string, stream: string, from: NodeName, to?
 export function stepDownMeta(): Repeatable {
   return {
     request: { subject: apiSubjects.metaStepDown, body: {}, account: 'system' },
-    command: 'nats server cluster step-down',
+    command: `nats server cluster step-down ${ON_YOUR_CLUSTER}`,
   };
 }
 
@@ -48,7 +54,7 @@ export function stepDownTo(
       body: { placement: { preferred } },
       account: 'stream',
     },
-    command: `nats ${kind} cluster step-down ${names.map(posixWord).join(' ')} --preferred ${preferred}`,
+    command: `nats ${kind} cluster step-down ${names.map(posixWord).join(' ')} --preferred ${preferred} ${ON_YOUR_CLUSTER}`,
   };
 }
 
@@ -57,5 +63,8 @@ export function stepDownTo(
  * tool.
  */
 function asRequest(request: MemberRequest): Repeatable {
-  return { request, command: `nats request ${posixWord(request.subject)} ${posixWord(JSON.stringify(request.body))}` };
+  return {
+    request,
+    command: `nats request ${posixWord(request.subject)} ${posixWord(JSON.stringify(request.body))} ${ON_YOUR_CLUSTER}`,
+  };
 }

@@ -62,6 +62,7 @@ function Row({ connection, isOpen }: { connection: Connection; isOpen: boolean }
           {isSelected && <Chip>selected in the terminal</Chip>}
           {isOpen && <Chip kind="ok">open</Chip>}
           {problem === null && !mayChange && <Chip icon="lock">read-only</Chip>}
+          {connection.isLab && <Chip>this lab</Chip>}
           {connection.unlocked && <UnlockedChip until={connection.unlocked.until} />}
           {connection.isWatched && <Chip>watched</Chip>}
         </span>

@@ -10,7 +10,6 @@ import { startAll } from '#renderer/actions/lab/index.ts';
 import { ConnectedPrograms } from '#renderer/features/program/index.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { Code } from '#renderer/ui/Code.tsx';
-import { CopyValue } from '#renderer/ui/CopyValue.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
@@ -74,8 +73,8 @@ function Addresses({ lab }: { lab: LabSnapshot }) {
         <section className={styles.block} aria-labelledby="cli">
           <h2 id="cli">nats CLI</h2>
           <p>
-            This creates a context and selects it. After that, <CopyValue value="nats stream ls" /> and all other nats
-            commands use this cluster.
+            This creates a context and selects it. After that, nats commands use this cluster, unless NATS_URL names
+            another.
           </p>
           <Code label="nats CLI context" text={help.natsContextCommand} wrap />
         </section>

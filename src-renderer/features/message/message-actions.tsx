@@ -31,7 +31,8 @@ export const allowDirect = defineAction<OnStream>({
   kind: 'plain',
   label: 'Turn on allow_direct',
   title: ({ stream }) => `Turn on allow_direct of ${stream}`,
-  cli: ({ stream }) => `nats stream edit ${shellWord(stream)} --allow-direct`,
+  // Not `nats stream edit`, which also turns `no_ack` off.
+  cli: ({ stream }) => `jetlab stream edit ${shellWord(stream)} allow_direct=true`,
   async run({ stream }, { host }) {
     const { config, revision } = await host.call('stream.get', { name: stream });
     const field = config.mirror ? 'mirror_direct' : 'allow_direct';

@@ -1,4 +1,4 @@
-import { cliLogin, cliServers } from './login/cli.ts';
+import { cliLogin, cliServers, natsOptions } from './login/cli.ts';
 import { NO_LOGIN_HELP, type LoginHelp } from './login/login-help.ts';
 import { cli } from './snippets/cli.ts';
 import { csharp } from './snippets/csharp.ts';
@@ -13,7 +13,7 @@ import { typescript } from './snippets/typescript.ts';
 export interface ConnectionHelp {
   /** The client URLs, comma-separated, for `NATS_URL` and most clients. */
   urlList: string;
-  /** Creates and selects a context of the `nats` CLI. Running it again updates the context. */
+  /** Creates and selects a context of the `nats` CLI. Running it again replaces the context. */
   natsContextCommand: string;
   /** Sets `NATS_URL` in the current shell. */
   envLines: { posix: string; powershell: string };
@@ -49,14 +49,15 @@ export function connectionHelp(urls: readonly string[], login: LoginHelp = NO_LO
       { language: 'Java', fileName: 'Orders.java', code: java(urls, login) },
       { language: 'C#', fileName: 'Program.cs', code: csharp(urls, login) },
       { language: 'Rust', fileName: 'main.rs', code: rust(urls, login) },
-      { language: 'CLI', fileName: 'orders.sh', code: cli(context) },
+      { language: 'CLI', fileName: 'orders.sh', code: cli(natsOptions({ servers: [...urls], login }).join(' ')) },
     ],
   };
 }
 
 function natsContextCommand(urls: readonly string[], login: LoginHelp): string {
   const options = [cliServers(urls), '--description "Jetlab"', ...cliLogin(login), '--select'];
-  return `nats context add jetlab ${options.join(' ')}`;
+  // `add` keeps the fields of an existing context, such as the authority of a lab that had TLS.
+  return `nats context rm jetlab --force; nats context add jetlab ${options.join(' ')}`;
 }
 
 function variables(urlList: string, { password }: LoginHelp): [string, string][] {

@@ -1,5 +1,5 @@
 import { shellWord } from '#domain/text/shell-word.ts';
-import { cliLogin } from './login/cli.ts';
+import { natsOptions } from './login/cli.ts';
 import type { Destination } from './login/login-help.ts';
 import { natsBytes } from './spelling.ts';
 
@@ -38,31 +38,19 @@ export function plainNats(command: string): PlainNats {
  */
 export function natsOn(to: Destination, plain: PlainNats): string | null {
   const commands = plain as unknown as string[];
-  const options = commands.some((command) => command.startsWith('nats server ')) ? systemOptions(to) : optionsOf(to);
-  return options && commands.map((command) => `${command} ${options}`).join(' && ');
+  // Without a separate system context, the main one is that login: Jetlab suggests such commands only if it has one.
+  const { systemContext = to.context } = to;
+  const needsSystem = commands.some((command) => command.startsWith('nats server '));
+  if (to.servers.length === 0 || (needsSystem && !systemContext)) return null;
+  const options = natsOptions(needsSystem && systemContext ? { ...to, context: systemContext } : to).join(' ');
+  return commands.map((command) => `${withReplicas(command, to)} ${options}`).join(' && ');
 }
 
-function optionsOf({ servers, login, context, domain, apiPrefix, inboxPrefix, tlsFirst }: Destination): string | null {
-  if (context !== undefined) return `--context=${shellWord(context)}`;
-  if (servers.length === 0) return null;
-  const named = { 'js-domain': domain, 'js-api-prefix': apiPrefix, 'inbox-prefix': inboxPrefix };
-  return [
-    // Without `--no-context`, the context selected in the terminal would add its login and its domain.
-    '--no-context',
-    `--server ${shellWord(servers.join(','))}`,
-    ...cliLogin(login),
-    ...Object.entries(named).flatMap(([name, value]) => (value ? `--${name}=${shellWord(value)}` : [])),
-    ...(tlsFirst ? ['--tlsfirst'] : []),
-  ].join(' ');
-}
-
-/**
- * Returns the `--context` option for a `nats` command that needs the system account. If the destination has no separate
- * system context, uses its main context. That is safe: Jetlab suggests such commands only if it has a system account
- * login, so the main context must be that login.
- */
-function systemOptions({ context, systemContext = context }: Destination): string | null {
-  return systemContext ? `--context=${shellWord(systemContext)}` : null;
+/** `--defaults` means one replica, where `jetlab stream add` makes more. */
+function withReplicas(command: string, { replicas }: Destination): string {
+  const usesDefaults =
+    command.startsWith('nats stream add ') && command.endsWith(' --defaults') && !command.includes(' --replicas');
+  return usesDefaults && replicas !== undefined ? `${command} --replicas=${replicas}` : command;
 }
 
 function translate([command, ...rest]: Words): Words[] | null {

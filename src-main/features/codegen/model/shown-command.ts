@@ -13,17 +13,19 @@ export interface CommandTarget {
 
 /** Commands that also work with `--context`. All others belong to the lab. */
 const ANYWHERE = new Set(
-  ['audit', 'connect', 'consumer', 'consumers', 'dead-letters', 'design', 'groups', 'kv', 'obj', 'pub'].concat(
-    'mock',
-    'request',
-    'services',
-    'status',
-    'stream',
-    'streams',
-    'sub',
-    'undo',
-    'why',
-  ),
+  [
+    'audit',
+    'connect',
+    'connection',
+    'consumer',
+    'consumers',
+    'dead-letters',
+    'design',
+    'groups',
+    'kv',
+    'obj',
+    'pub',
+  ].concat('mock', 'request', 'services', 'status', 'stream', 'streams', 'sub', 'undo', 'why'),
 );
 
 /**

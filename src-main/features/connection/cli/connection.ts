@@ -1,12 +1,14 @@
-import type { Command } from 'commander';
+import { Option, type Command } from 'commander';
+import { millis } from '#cli/arguments.ts';
 import { withSecret } from '#cli/ask-secret.ts';
 import type { Cli } from '#cli/cli.ts';
 import { chosenConnection, openRegistry } from '#cli/local-connections.ts';
 import { JetlabError } from '#domain/errors.ts';
-import { connectionLines, diagnosisLines } from './format.ts';
+import { connectionLines, diagnosisLines, formatPermission } from './format.ts';
 
 /** The timeout of a connection test. */
 const TEST_MS = 5_000;
+const HOUR_MS = 3_600_000;
 
 /**
  * Defines `jetlab connection`, for servers outside the lab. Its subcommands need no host, so they load the services
@@ -20,6 +22,26 @@ export function connectionCommand(connections: Command, cli: () => Cli): void {
       const { value: list } = (await openRegistry(cli())).list;
       cli().out.answer(list, (style) => connectionLines(list, style));
     });
+
+  const setMayChange = async (name: string, mayChange: boolean, forMs?: number): Promise<void> => {
+    const registry = await openRegistry(cli());
+    const { id } = chosenConnection(cli(), registry.list.value, name);
+    registry.setMayChange(id, mayChange, forMs);
+    const now = registry.find(id);
+    cli().out.answer(now, () => `${now.label} (${now.urls.join(', ')}): ${formatPermission(now)}.`);
+  };
+  connections
+    .command('allow <name>')
+    .description('allow changes through a connection, which starts read-only')
+    .option('--for <duration>', 'how long, such as 10m (default: 1h)', millis)
+    .addOption(new Option('--always', 'until you lock it, or its address or login changes').conflicts('for'))
+    .action((name: string, options: { for?: number; always?: boolean }) =>
+      setMayChange(name, true, options.always ? undefined : (options.for ?? HOUR_MS)),
+    );
+  connections
+    .command('lock <name>')
+    .description('make a connection read-only')
+    .action((name: string) => setMayChange(name, false));
 
   const test = connections
     .command('test [url]')

@@ -9,12 +9,24 @@ export function connectionLines(list: readonly Connection[], style: Style): stri
     return ['There are no connections. Make one in the window, or with `nats context add NAME --server URL`.'];
   return table(
     [{ title: 'CONNECTION' }, { title: 'SERVERS' }, { title: 'LOGIN' }, { title: '' }],
-    list.map(({ id, label, urls, login, isSelected, description, problem }) => {
-      const facts = [id.startsWith('own/') && 'made in Jetlab', isSelected && 'selected', description];
+    list.map((connection) => {
+      const { id, label, urls, login, isSelected, description, unlocked, problem } = connection;
+      const facts = [
+        unlocked && formatPermission(connection),
+        id.startsWith('own/') && 'made in Jetlab',
+        isSelected && 'selected',
+        description,
+      ];
       const last = problem === null ? facts.filter(Boolean).join(', ') : style.bad(problem);
       return [style.strong(label), urls.join(', '), login, last];
     }),
   );
+}
+
+export function formatPermission({ unlocked }: Connection): string {
+  if (unlocked === undefined) return 'read-only';
+  if (unlocked.until === null) return 'changes are allowed';
+  return `changes are allowed until ${new Date(unlocked.until).toLocaleString('sv').slice(0, 16)}`;
 }
 
 /**

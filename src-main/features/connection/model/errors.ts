@@ -1,4 +1,5 @@
 import { defineErrors } from '#domain/errors.ts';
+import { shellWord } from '#domain/text/shell-word.ts';
 
 const unsupportedLogins = {
   op: {
@@ -24,9 +25,9 @@ const unsupportedLogins = {
 };
 
 const catalogue = {
-  'read-only': (d: { connection: string }) => ({
+  'read-only': (d: { connection: string; name: string }) => ({
     message: `Jetlab may only read from ${d.connection}.`,
-    help: 'To allow changes, open Connect > Other clusters and type the name of the connection.',
+    help: `To allow changes for an hour, run \`jetlab connection allow ${shellWord(d.name)}\`, or open Connect > Other clusters.`,
   }),
   'address-invalid': (d: { what: string; reason: string }) => ({
     message: `${d.what} is not valid: ${d.reason}.`,

@@ -17,8 +17,9 @@ import { destinationOf } from './destination-of.ts';
 import { examine } from './examine/examine.ts';
 import { systemKeychain, type Keychain } from './keychain.ts';
 import { describeContext, idOf, readLogin } from './login-of.ts';
-import { listContexts, type ContextFile } from './nats-contexts.ts';
+import { listContexts, type ContextFields, type ContextFile } from './nats-contexts.ts';
 import { describeOwn, fieldsOf, pastedConnection } from './own-login.ts';
+import { isAllowed, scopeOf } from './permission.ts';
 import { RegistryFile } from './registry-file.ts';
 import type { Access } from './remote-target.ts';
 import { Secrets } from './secrets.ts';
@@ -54,6 +55,8 @@ export class ConnectionRegistry {
   readonly #edges: () => readonly LabEdge[];
   readonly #accessListeners = new Emitter<[id: ConnectionId, what: 'login' | 'system']>();
   readonly #now: () => number;
+  /** The connections whose present server is one of the lab. */
+  readonly #toLab = new Set<ConnectionId>();
   #reading: NodeJS.Timeout | undefined;
 
   /**
@@ -72,6 +75,7 @@ export class ConnectionRegistry {
     this.#file = new RegistryFile(join(options.dir, 'connections.json'));
     this.#secrets = new Secrets(options.keychain ?? systemKeychain, options.dir);
     this.#env = options.env;
+    this.#scopeOldPermissions();
     this.list = new Cell(this.#read(), { onWatched: (isWatched) => this.#watched(isWatched) });
     const {
       'site.state': _state,
@@ -84,9 +88,7 @@ export class ConnectionRegistry {
       'connection.list': () => this.list,
       'connection.setMayChange': ({ id, mayChange, confirm, forMs }) => {
         if (mayChange) requireConfirmed(confirm, this.find(id).label);
-        const mayChangeUntil = mayChange && forMs !== undefined ? this.#now() + forMs : undefined;
-        this.#file.change([[id, { ...this.#file.read().get(id), mayChange, mayChangeUntil }]]);
-        this.list.set(this.#read());
+        this.setMayChange(id, mayChange, forMs);
       },
       'connection.setWatched': ({ id, isWatched }) => {
         this.find(id);
@@ -130,6 +132,23 @@ export class ConnectionRegistry {
       id,
       this.#read().find((item) => item.id === id),
     );
+  }
+
+  /** @param forMs how long changes stay allowed; without it, until they are forbidden */
+  setMayChange(id: ConnectionId, mayChange: boolean, forMs?: number): void {
+    const fields = this.#fields().get(id);
+    const allowedFor = mayChange && fields ? scopeOf(fields) : undefined;
+    const mayChangeUntil = mayChange && forMs !== undefined ? this.#now() + forMs : undefined;
+    this.#file.change([[id, { ...this.#file.read().get(id), mayChange, allowedFor, mayChangeUntil }]]);
+    this.list.set(this.#read());
+  }
+
+  /** Records whether the server that a connection has reached is one of the lab. */
+  noteServer(id: ConnectionId, isLab: boolean): void {
+    if (isLab === this.#toLab.has(id)) return;
+    if (isLab) this.#toLab.add(id);
+    else this.#toLab.delete(id);
+    this.list.set(this.#read());
   }
 
   /**
@@ -176,16 +195,13 @@ export class ConnectionRegistry {
       const edge = this.#edges().find((edge) => edge.name === name);
       return { servers: [known(id, edge).url], login: lab };
     }
-    if (id.startsWith('own/')) {
-      const own = this.#own(id);
-      // Pass a placeholder for the secret, because only its presence matters here.
-      return destinationOf(fieldsOf(own, SECRET_WORDS[own.way] ?? null));
-    }
-    const contextOf = (wanted: ConnectionId) => this.#contexts().find((file) => idOf(file) === wanted);
-    const { name, fields } = known(id, contextOf(id));
-    const system = this.systemOf(id);
-    const second = system === null ? {} : { systemContext: contextOf(system)?.name ?? null };
-    return { ...destinationOf(fields), context: name, ...second };
+    const to = destinationOf(known(id, this.#fields().get(id)));
+    // A command names its servers beside its context, and would so drop a login that is part of the context's URL.
+    const contextOf = (wanted: ConnectionId) =>
+      this.#contexts().find((file) => idOf(file) === wanted && !file.fields.url?.includes('@'))?.name;
+    const [context, system] = [contextOf(id), this.systemOf(id)];
+    if (context === undefined) return to;
+    return { ...to, context, ...(system !== null && { systemContext: contextOf(system) ?? null }) };
   }
 
   /**
@@ -232,10 +248,14 @@ export class ConnectionRegistry {
     const isTaken = [...entries.keys()].some((item) => item !== replaces && item.toLowerCase() === id.toLowerCase());
     if (isTaken) throw connectionError('connection-exists', { name: own.name });
     const before = replaces === null ? undefined : entries.get(replaces);
-    // Keep the permission to make changes only if the address is unchanged, because it was given for those servers.
     const isSameUrl = before?.own?.url === own.url;
-    const { mayChange, mayChangeUntil } = before ?? {};
-    const kept = isSameUrl ? { mayChange, mayChangeUntil, system: before.system, isWatched: before.isWatched } : {};
+    // Another secret can be the login of another account. An edit never ends the choice to only read.
+    const keepsPermission = before?.mayChange === false || (isSameUrl && draft.secret === null);
+    const { mayChange, allowedFor, mayChangeUntil, system, isWatched } = before ?? {};
+    const kept = {
+      ...(keepsPermission && { mayChange, allowedFor, mayChangeUntil }),
+      ...(isSameUrl && { system, isWatched }),
+    };
     this.#file.change([...(replaces ? [[replaces, null] as [ConnectionId, null]] : []), [id, { ...kept, own }]]);
     if (replaces !== null && (replaces !== id || secret === null)) await this.#secrets.remove(replaces);
     if (secret !== null) await this.#secrets.write(id, secret);
@@ -264,25 +284,42 @@ export class ConnectionRegistry {
   }
 
   #read(): Connection[] {
-    const entries = this.#file.read();
-    const mayChange = (id: ConnectionId, url: string): boolean => {
-      const { mayChange: isAllowed = isOnThisMachine(url), mayChangeUntil: until } = entries.get(id) ?? {};
-      return isAllowed && (until === undefined || this.#now() < until);
-    };
-    const all = [
-      ...this.#edges().map(describeEdge),
-      ...[...entries].flatMap(([id, { own }]) => (own ? [describeOwn(id, own, mayChange(id, own.url))] : [])),
-      ...this.#contexts().map((file) => describeContext(file, mayChange(idOf(file), file.fields.url ?? 'localhost'))),
-    ];
-    return all.map((item) => {
-      const { isWatched, mayChangeUntil: until = null } = entries.get(item.id) ?? {};
-      const isElsewhere = !isOnThisMachine(item.urls.join(','));
-      return {
-        ...item,
-        ...(isWatched ? { isWatched } : {}),
-        ...(item.mayChange && isElsewhere ? { unlocked: { until } } : {}),
-      };
+    const [entries, contexts] = [this.#file.read(), this.#contexts()];
+    const fields = this.#fields(entries, contexts);
+    const described = [
+      ...[...entries].flatMap(([id, { own }]) => (own ? [describeOwn(id, own)] : [])),
+      ...contexts.map(describeContext),
+    ].map((item): Connection => {
+      const entry = entries.get(item.id);
+      if (isAllowed(entry, fields.get(item.id) ?? {}, this.#now()))
+        return { ...item, mayChange: true, unlocked: { until: entry?.mayChangeUntil ?? null } };
+      return this.#toLab.has(item.id) ? { ...item, isLab: true, mayChange: entry?.mayChange !== false } : item;
     });
+    return [...this.#edges().map(describeEdge), ...described].map((item) =>
+      entries.get(item.id)?.isWatched ? { ...item, isWatched: true } : item,
+    );
+  }
+
+  /** The settings of each connection but the edges. A secret of one made in Jetlab is only a placeholder. */
+  #fields(entries = this.#file.read(), contexts = this.#contexts()): Map<ConnectionId, ContextFields> {
+    return new Map([
+      ...[...entries].flatMap(([id, { own }]) =>
+        own ? [[id, fieldsOf(own, SECRET_WORDS[own.way] ?? null)] as const] : [],
+      ),
+      ...contexts.map((file) => [idOf(file), file.fields] as const),
+    ]);
+  }
+
+  /** A permission of Jetlab 0.1 does not say what it was given for. It holds for the connection as it is now. */
+  #scopeOldPermissions(): void {
+    const old = [...this.#file.read()].filter(([, { mayChange, allowedFor }]) => mayChange && allowedFor === undefined);
+    if (old.length === 0) return;
+    const fields = this.#fields();
+    try {
+      this.#file.change(old.map(([id, entry]) => [id, { ...entry, allowedFor: scopeOf(fields.get(id) ?? {}) }]));
+    } catch {
+      // On a full disk, these connections stay read-only until the next start.
+    }
   }
 
   #contexts(): ContextFile[] {
@@ -318,13 +355,4 @@ function known<T>(id: ConnectionId, found: T | undefined): T {
 
 function test({ addresses, login }: Access) {
   return examine(addresses, login, { withinMs: TEST_MS });
-}
-
-/**
- * Whether all addresses are on loopback. Other servers can be in production, so Jetlab treats them as read-only until
- * the user allows changes.
- */
-function isOnThisMachine(urls: string): boolean {
-  const host = /^(?:[a-z]+:\/\/)?(?:[^@/]*@)?(?:localhost|127\.[\d.]+|\[::1\])(?::\d+)?\/?$/i;
-  return urls.split(',').every((url) => host.test(url.trim()));
 }

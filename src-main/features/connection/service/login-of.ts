@@ -62,7 +62,7 @@ export function idOf({ name }: Pick<ContextFile, 'name'>): ConnectionId {
 }
 
 /** Converts a `nats` CLI context to its entry in the list of connections, which contains no secrets. */
-export function describeContext(file: ContextFile, mayChange: boolean): Connection {
+export function describeContext(file: ContextFile): Connection {
   const { fields } = file;
   const found = attempt(() => parseAddresses(fields.url));
   const used = file.problem === null ? attempt(() => loginOf(fields)) : { problem: file.problem };
@@ -74,7 +74,7 @@ export function describeContext(file: ContextFile, mayChange: boolean): Connecti
     urls: file.problem === null ? (found.value?.urls ?? []) : [],
     login: kindOf(fields, found.value),
     isSelected: file.isSelected,
-    mayChange,
+    mayChange: false,
     problem: used.problem ?? null,
   };
 }

@@ -1,6 +1,6 @@
 import type { TargetExtension } from '#core/target-services.ts';
 import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { Host } from '#features/contracts.ts';
+import type { Host, InputOf } from '#features/contracts.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
 import type { CoreEntries } from '#platform/workspace/entries.ts';
 import { Journal } from '#platform/workspace/journal.ts';
@@ -21,6 +21,7 @@ export async function openConnection(options: {
   workspaceDir: string;
   entries: CoreEntries;
   extensions: readonly TargetExtension[];
+  isLabServer(server: InputOf<'lab.hasServer'>): Promise<boolean>;
   /** Given if the caller can change the mappings and users in the configuration of these servers. */
   extras?: AccountEditor;
 }): Promise<AsyncDisposable & { host: Host; refused: Promise<never>; notices: string[] }> {
@@ -29,6 +30,7 @@ export async function openConnection(options: {
   const targets = new RemoteTargets({
     registry: options.registry,
     lab: null,
+    isLabServer: options.isLabServer,
     extras: options.extras,
     store: { read: () => null, write: () => undefined },
     files,

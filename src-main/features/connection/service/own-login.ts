@@ -40,9 +40,9 @@ export function fieldsOf(own: OwnConnection, secret: string | null): ContextFiel
   };
 }
 
-export function describeOwn(id: ConnectionId, own: OwnConnection, mayChange: boolean): Connection {
+export function describeOwn(id: ConnectionId, own: OwnConnection): Connection {
   const file = { name: own.name, path: '', isSelected: false, problem: null };
-  const described = describeContext({ ...file, fields: fieldsOf(own, null) }, mayChange);
+  const described = describeContext({ ...file, fields: fieldsOf(own, null) });
   return { ...described, id, colour: own.colour, login: KINDS[own.way] ?? described.login };
 }
 

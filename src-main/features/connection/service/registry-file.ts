@@ -6,8 +6,10 @@ import { ConnectionId } from '#domain/connection/connection.ts';
 import { OwnConnection } from '../model/own-connection.ts';
 
 const Entry = z.object({
-  /** The user's choice to allow or forbid changes, which overrides Jetlab's default. */
+  /** The user's choice to allow or forbid changes. Without one, only a connection to the lab may make them. */
   mayChange: z.boolean().optional(),
+  /** What changes were allowed for; see `scopeOf`. */
+  allowedFor: z.string().optional(),
   /** When the permission to make changes expires, in milliseconds since the epoch. */
   mayChangeUntil: z.number().optional(),
   /** Jetlab records the history of these servers even while no window is open on them. */

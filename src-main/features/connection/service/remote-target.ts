@@ -63,6 +63,7 @@ export class RemoteTarget implements Target {
   #addresses: readonly string[] = [];
   #access: Access | null = null;
   #explainedAt = 0;
+  #serverId: string | null = null;
 
   /**
    * @param readAccess called each time the connection is opened, because the files of a login can change
@@ -90,6 +91,11 @@ export class RemoteTarget implements Target {
     return this.#run;
   }
 
+  /** The id of the server that the connection is open to. */
+  get serverId(): string | null {
+    return this.state.value.at === 'open' ? this.#serverId : null;
+  }
+
   get runOrNull(): TargetSession | null {
     return this.#run;
   }
@@ -106,9 +112,14 @@ export class RemoteTarget implements Target {
     this.#ends.unshift(end);
   }
 
-  /** Publishes the connection's new settings in `state`, after the user has renamed it or allowed changes. */
-  isNow(connection: Connection): void {
+  /**
+   * Publishes the connection's new settings in `state`, after the user has renamed it or allowed changes. Reconnects
+   * if another program has given a context other addresses, so that a permission for these cannot reach the old ones.
+   */
+  async isNow(connection: Connection): Promise<void> {
+    const hasMoved = connection.urls.join() !== this.state.value.connection.urls.join();
     this.#notify({ connection });
+    if (hasMoved && connection.id.startsWith('context/')) await this.reconnect();
   }
 
   /**
@@ -198,6 +209,7 @@ export class RemoteTarget implements Target {
 
   #changed(change: Change): void {
     if (change.at === 'up') {
+      this.#serverId = change.connection.info?.server_id ?? null;
       this.#addresses = change.connection.info?.connect_urls ?? [];
       this.#notify({ at: 'open', problem: null, server: serverOf(change.connection) });
       this.watch.pollNow();

@@ -4,8 +4,9 @@ import type { AccountExtras } from '#domain/access/lab-access.ts';
 import type { ConnectionId } from '#domain/connection/connection.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
+import { usualReplicasOf } from '#domain/lab/topology.ts';
 import { NO_LOGIN_HELP, type LoginHelp } from '#features/codegen/model/login/login-help.ts';
-import { contract, type Contract, type Host } from '#features/contracts.ts';
+import { contract, type Contract, type Host, type InputOf } from '#features/contracts.ts';
 import type { ReportingTarget } from '#features/health/service/alert-service.ts';
 import { PUBLISH_TEMPLATES_KEY } from '#features/message/service/store-keys.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
@@ -37,6 +38,8 @@ interface RemoteTargetOptions {
   entries: CoreEntries;
   /** The lab as a target; `null` in a process without a lab. */
   lab: { target: Target; extras: { readonly present: AccountExtras }; login(): LoginHelp } | null;
+  /** Whether a connection is to the lab of this workspace, by the id of the server that it has reached. */
+  isLabServer(server: InputOf<'lab.hasServer'>): Promise<boolean>;
   /** Edits the mappings and users of the servers. Only for a process that serves one connection. */
   extras?: AccountEditor | undefined;
   /** The handlers that all targets share: settings, templates, connections. */
@@ -86,7 +89,7 @@ export class RemoteTargets {
   /** @throws JetlabError `connection-unknown` */
   hostFor(id: ConnectionId, actor: Actor): Host {
     const { target, served, own } = this.#opened.get(id) ?? this.#open(id);
-    const { registry, onBug } = this.#options;
+    const { onBug } = this.#options;
     const host = createHost(remoteContract(target, served, { isCommandLine: actor === 'cli' }), {
       actor,
       onBug,
@@ -103,11 +106,7 @@ export class RemoteTargets {
     };
     return {
       call: async (name, ...rest) => {
-        if (own.has(name)) {
-          const { mayChange, label } = registry.find(id);
-          const isRefused = !mayChange && contract[name].effect === 'write';
-          if (isRefused) throw connectionError('read-only', { connection: label });
-        }
+        if (own.has(name)) await this.#admit(target, contract[name].effect === 'write');
         return host.call(name, ...rest);
       },
       watch: (...what) => held(host.watch(...what)),
@@ -156,6 +155,29 @@ export class RemoteTargets {
     await Promise.all([...this.#opened.values()].map((item) => item.close()));
   }
 
+  /** @throws JetlabError `connection-unknown`, `read-only` */
+  async #admit(target: RemoteTarget, writes: boolean): Promise<void> {
+    const { registry } = this.#options;
+    const { id } = target.state.value.connection;
+    const connection = registry.find(id);
+    await target.isNow(connection);
+    if (!writes || connection.mayChange) return;
+    // Servers that cannot be reached are not the lab.
+    await target.ready().catch(() => undefined);
+    await this.#identify(target);
+    if (registry.find(id).mayChange) return;
+    const name = id.startsWith('context/') ? connection.label : `own/${connection.label}`;
+    throw connectionError('read-only', { connection: connection.label, name });
+  }
+
+  /** Finds out whether the connection is to the lab. That can change with each reconnect. */
+  async #identify(target: RemoteTarget): Promise<void> {
+    const { serverId } = target;
+    const { id, urls } = target.state.value.connection;
+    const isLab = serverId !== null && (await this.#options.isLabServer({ id: serverId, urls }));
+    if (serverId === target.serverId) this.#options.registry.noteServer(id, isLab);
+  }
+
   #open(id: ConnectionId): Opened {
     const { registry, store, files, entries, shared, extensions } = this.#options;
     const forCommand = this.#options.lab === null ? { atOnce: AT_ONCE_FOR_COMMAND } : {};
@@ -197,10 +219,18 @@ export class RemoteTargets {
       },
     });
     target.insight = system;
+    let identified: string | null = null;
     const unsubscribes = [
+      target.state.tap(() => {
+        if (target.serverId === identified) return;
+        identified = target.serverId;
+        registry.noteServer(id, false);
+        // A command asks only before a change.
+        if (this.#options.lab !== null) void this.#identify(target);
+      }),
       registry.list.subscribe((list) => {
         const now = list.find((item) => item.id === id);
-        if (now !== undefined) target.isNow(now);
+        if (now !== undefined) void target.isNow(now);
       }),
       registry.onAccess((changed, what) => {
         if (changed === id && what === 'login') void target.reconnect();
@@ -215,7 +245,10 @@ export class RemoteTargets {
         ...shared,
         ...serve(SERVERS, {
           'site.servers': () => system.servers,
-          'site.help': () => registry.helpFor(id, this.#options.lab?.login() ?? NO_LOGIN_HELP),
+          'site.help': () => ({
+            ...registry.helpFor(id, this.#options.lab?.login() ?? NO_LOGIN_HELP),
+            replicas: usualReplicasOf(target.state.value, { nodes: [] }),
+          }),
         }),
       },
       own: new Set(Object.keys(services.served)),

@@ -1,4 +1,5 @@
 import { consumerCode, streamCode } from '#features/codegen/model/config/index.ts';
+import type { Destination } from '#features/codegen/model/login/login-help.ts';
 import { consumerFields } from '#features/config/model/consumer/index.ts';
 import { consumerName } from '#features/design/model/document.ts';
 import { addItem, updateItem } from '#features/design/model/edit/items.ts';
@@ -7,6 +8,7 @@ import { streamFormOf } from '#features/design/model/stream-form.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import type { Config } from '#renderer/features/config/index.ts';
 import { inSlot, Slot } from '#renderer/state/slots.tsx';
+import { useWorld } from '#renderer/state/world.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { Code } from '#renderer/ui/Code.tsx';
@@ -120,7 +122,7 @@ export function StreamPlan({ model, name, onClose }: StreamPlanProps) {
               </table>
             </Section>
           )}
-          {isStream && read?.ok && <Command text={streamCode(read.config, 'cli').text} />}
+          {isStream && read?.ok && <Command code={(to) => streamCode(read.config, 'cli', to)} />}
           <NotesOf model={model} on={`stream:${name}`} />
         </>
       )}
@@ -198,7 +200,7 @@ export function ConsumerPlan({ model, stream, name, onClose }: ConsumerPlanProps
               onTake={(text) => rename(`consumer ${stream}/${name}`, text)}
             />
           </PlanFields>
-          {read?.ok && <Command text={consumerCode(stream, read.config, 'cli').text} />}
+          {read?.ok && <Command code={(to) => consumerCode(stream, read.config, 'cli', to)} />}
           <NotesOf model={model} on={`consumer:${stream}/${name}`} />
         </>
       )}
@@ -206,10 +208,12 @@ export function ConsumerPlan({ model, stream, name, onClose }: ConsumerPlanProps
   );
 }
 
-function Command({ text }: { text: string }) {
+function Command({ code }: { code: (to: Destination) => { text: string } }) {
+  const { destination } = useWorld();
+  if (destination === undefined) return null;
   return (
     <Section title="As a command">
-      <Code label="nats CLI command" text={text.trim()} wrap />
+      <Code label="nats CLI command" text={code(destination).text.trim()} wrap />
     </Section>
   );
 }

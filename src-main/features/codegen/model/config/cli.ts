@@ -1,7 +1,7 @@
 import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
 import { posixWord } from '#domain/text/shell-word.ts';
-import { cliLogin, cliServers } from '../login/cli.ts';
+import { natsOptions } from '../login/cli.ts';
 import { natsBytes, percent, uniqueNames } from '../spelling.ts';
 import { valuesOf, type CodeInput, type Value } from './code-input.ts';
 import type { CodeText } from './code-text.ts';
@@ -14,10 +14,8 @@ import { json } from './json.ts';
  * script that stops at the first error and deletes its JSON files when it exits.
  */
 export const cli: Language = (inputs, code, to) => {
-  const login = to === undefined ? [] : cliLogin(to.login);
-  // Add the server addresses only together with a login. Otherwise the command uses the servers of the selected `nats`
-  // context.
-  const connectOptions = to === undefined || login.length === 0 ? [] : [cliServers(to.servers), ...login];
+  // An exported script is for any servers, and ends with an error until the user names them.
+  const connectOptions = to === undefined ? ['--server "${NATS_URL:?}"'] : natsOptions(to);
   const files = uniqueNames((text) => text.replaceAll(/[^A-Za-z0-9_]+/g, '_'), '_');
   const isScript = inputs.length > 1;
   if (isScript) code.add('#!/bin/sh').add('set -eu').add('dir=$(mktemp -d)').add(`trap 'rm -rf "$dir"' EXIT`);

@@ -75,9 +75,9 @@ export function assetsCode(
   return code.end();
 }
 
-function codeOf(input: CodeInput, language: CodeLanguage, { servers, login }: Destination): ConfigCode {
+function codeOf(input: CodeInput, language: CodeLanguage, destination: Destination): ConfigCode {
   const code = new CodeText();
-  const to = { servers: servers.length > 0 ? servers : HERE.servers, login };
+  const to = destination.servers.length > 0 ? destination : { ...destination, servers: HERE.servers };
   if (language in FILES) FILES[language as keyof typeof FILES]([input], code, to);
   else PROGRAMS[language as keyof typeof PROGRAMS](input, to, code);
   return code.end();

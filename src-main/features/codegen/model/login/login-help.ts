@@ -44,6 +44,8 @@ export const Destination = z.object({
    * in Jetlab, for which the CLI has no context.
    */
   systemContext: z.string().nullable().optional(),
+  /** How many replicas Jetlab gives a new stream there. */
+  replicas: z.number().optional(),
   domain: z.string().optional(),
   apiPrefix: z.string().optional(),
   inboxPrefix: z.string().optional(),
