@@ -1,6 +1,11 @@
+import { shellWord } from '#domain/text/shell-word.ts';
 import { defineErrors } from './errors.ts';
 
 const catalogue = {
+  'loss-unconfirmed': (d: { effect: string; expected: string }) => ({
+    message: d.effect,
+    help: `Nothing was changed. To accept that, add --confirm ${shellWord(d.expected)} to the command.`,
+  }),
   'confirmation-mismatch': (d: { expected: string; isMissing?: boolean }) =>
     d.isMissing
       ? {

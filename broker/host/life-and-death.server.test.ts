@@ -83,7 +83,14 @@ test.skipIf(process.platform === 'win32')('a request that has timed out is not c
   const ports = { client: 1, directClient: 2, route: 3, monitor: 4 };
   process.kill(host.pid, 'SIGSTOP');
 
-  const started = host.spawnServer({ node: 'n1', program: '/bin/sh', configPath: 'sleep 60', dir, ports });
+  const started = host.spawnServer({
+    node: 'n1',
+    program: '/bin/sh',
+    configPath: 'sleep 60',
+    dir,
+    ports,
+    monitorPath: '/x',
+  });
   await expect(started).rejects.toMatchObject({ code: 'not-ready-in-time' });
   process.kill(host.pid, 'SIGCONT');
   await host.linkStats();

@@ -11,19 +11,35 @@ interface Loss {
   effect: string;
 }
 
-/** The option `--confirm` of a command that calls `confirmLoss`. */
+/** The option `--confirm` of a command that calls `confirmDeletion`. */
 export function confirmOption(what: string): [flags: string, description: string] {
   return ['--confirm <name>', `repeat the name of the ${what}, so that a terminal does not ask`];
 }
 
+/** The option `--confirm` of a command that calls `requireLossConfirmed`. */
+export function lossOption(what: string): [flags: string, description: string] {
+  return ['--confirm <name>', `repeat the name of the ${what}, to go on although stored data would be lost`];
+}
+
 /**
- * Asks an interactive user before a deletion that cannot be undone. A script cannot answer, so the command then prints
- * a note and continues.
+ * Refuses a loss that is not the purpose of the command, until the user has given `--confirm`.
+ *
+ * @throws JetlabError `loss-unconfirmed`, `confirmation-mismatch`
+ */
+export function requireLossConfirmed({ out }: Cli, { name, effect }: Loss, confirm: string | undefined): void {
+  if (confirm === undefined) throw commandError('loss-unconfirmed', { effect, expected: name });
+  if (confirm !== name) throw commandError('confirmation-mismatch', { expected: name });
+  out.remark(effect);
+}
+
+/**
+ * Asks an interactive user before a command deletes what it names, if that cannot be undone. A script has asked for
+ * the deletion by the command, so it only gets a note.
  *
  * @param confirm the value of `--confirm`, which replaces the question
  * @throws JetlabError `confirmation-mismatch`; `not-allowed` if the answer is not yes
  */
-export async function confirmLoss(cli: Cli, { name, effect }: Loss, confirm: string | undefined): Promise<void> {
+export async function confirmDeletion(cli: Cli, { name, effect }: Loss, confirm: string | undefined): Promise<void> {
   if (confirm === name) return;
   if (confirm !== undefined) throw commandError('confirmation-mismatch', { expected: name });
   const warning = `${effect} You cannot undo this.`;
@@ -40,7 +56,7 @@ export async function confirmWithoutSnapshot(lab: Lab, cli: Cli, loss: InputOf<'
   // Errors are ignored here, because the deletion itself reports what is wrong with the stream.
   const losses = await lab.host.call('stream.losses', loss).catch(() => null);
   if (losses?.undo.can !== 'no-undo' || losses.messages === 0) return;
-  await confirmLoss(cli, { name: loss.name, effect: losses.undo.reason }, undefined);
+  await confirmDeletion(cli, { name: loss.name, effect: losses.undo.reason }, undefined);
 }
 
 /**

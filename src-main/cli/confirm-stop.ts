@@ -1,52 +1,51 @@
-import { describeExperimentLoss } from '#features/stream/model/experiment-loss.ts';
-import { describeMemoryLoss, type Stops } from '#features/stream/model/memory-loss.ts';
-import { describeLostPositions, isDrained, losesSourcePositions } from '#features/stream/model/source-position.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import { nodesStoppedBy, STOPS_REPLICAS } from '#domain/experiment/stopped-nodes.ts';
+import type { Stops } from '#features/cluster/model/memory-loss.ts';
+import { describeFileLoss } from '#features/stream/model/file-loss.ts';
 import type { Cli } from './cli.ts';
-import { confirmLoss } from './confirm-loss.ts';
+import { requireLossConfirmed } from './confirm-loss.ts';
 import { pollLab, valueOf, type Lab } from './lab.ts';
 
-/** Describes how a command stops servers, for the warning that `confirmStop` shows. */
-interface Stop {
-  /** The beginning of the warning: "Saving stops the lab". */
-  cause: string;
-  stops: Stops;
-  /** The word that the user must pass as the value of `--confirm`; `stop` by default. */
-  name?: string;
-  /** A sentence to add to the warning. */
-  note?: string;
-}
-
-/** The definition of the `--confirm` option, for a command that calls `confirmStop` without setting `name`. */
-export const CONFIRM_STOP = [
-  '--confirm <word>',
-  'write stop, so that a terminal does not ask before streams in memory lose their messages',
-] as const;
+/** The option `--confirm` of a command that stops servers. */
+export const CONFIRM_STOP = ['--confirm <word>', 'write stop, to go on although data in memory would be lost'] as const;
 
 /**
- * Calls `confirmLoss` if stopping the servers would delete messages of memory streams.
+ * Runs a command of the host that restarts servers. The host carries the streams in memory over, and refuses if it
+ * cannot. With `--confirm`, this names the loss and calls it again.
  *
- * If `stops` is `move`, the streams are being moved. A moved stream can lose its position in its source streams, and
- * then copies their messages again. This function warns about each such stream.
+ * @param name the value of `--confirm`
  */
-export async function confirmStop(lab: Lab, cli: Cli, stop: Stop, confirm: string | undefined): Promise<void> {
-  if (cli.context !== null) return;
-  const { cause, stops, name = 'stop', note } = stop;
-  await pollLab(lab, cli);
-  const snapshot = await valueOf(lab, 'lab.snapshot', null);
-  const streams = await valueOf(lab, 'stream.list', null);
-  for (const drained of stops === 'move' ? streams.filter(isDrained) : []) {
-    // Ignores the error, because the move itself reports a stream that does not answer.
-    const stream = await lab.host.call('stream.get', { name: drained.name }).catch(() => null);
-    if (stream !== null && losesSourcePositions(stream)) cli.out.remark(describeLostPositions(drained.name));
-  }
-  const loss = describeMemoryLoss(streams, snapshot, stops);
-  if (loss !== null)
-    await confirmLoss(cli, { name, effect: `${cause}, which ${loss}.${note ? ` ${note}` : ''}` }, confirm);
+export async function restarting<T>(
+  cli: Cli,
+  confirm: string | undefined,
+  call: (acceptsLoss: boolean) => Promise<T>,
+  name = 'stop',
+): Promise<T> {
+  return call(false).catch((error: unknown) => {
+    if (!isJetlabError(error, 'restart-loses-data')) throw error;
+    requireLossConfirmed(cli, { name, effect: error.details.loss }, confirm);
+    return call(true);
+  });
 }
 
 /**
- * Calls `confirmLoss` if an experiment can delete messages of the user's streams. If the user has given the
- * experiment's name with `--confirm`, it only names these streams.
+ * Refuses a command whose faults can empty a stream in memory, unless the user has given `--confirm stop`.
+ *
+ * @param cause the beginning of the reason: "The lesson can stop every replica of a stream"
+ */
+export async function confirmFaults(
+  lab: Lab,
+  cli: Cli,
+  { cause, stops }: { cause: string; stops: Stops },
+  confirm: string | undefined,
+): Promise<void> {
+  const loss = await lab.host.call('lab.memoryLoss', { stops });
+  if (loss !== null) requireLossConfirmed(cli, { name: 'stop', effect: `${cause}, which ${loss}.` }, confirm);
+}
+
+/**
+ * Like `confirmFaults`, for an experiment. Any `--confirm` counts, because an experiment that deletes stored data needs
+ * its own name there.
  *
  * @param written the streams that get messages during the run
  */
@@ -54,13 +53,12 @@ export async function confirmExperiment(
   lab: Lab,
   cli: Cli,
   { text, confirm }: { text: string; confirm?: string | undefined },
-  written: readonly string[],
+  written: string[],
 ): Promise<void> {
-  if (cli.context !== null) return;
-  await pollLab(lab, cli);
-  const [snapshot, streams] = [await valueOf(lab, 'lab.snapshot', null), await valueOf(lab, 'stream.list', null)];
-  const effect = describeExperimentLoss(text, streams, snapshot, written);
-  if (effect === null) return;
-  if (confirm === undefined) await confirmLoss(cli, { name: 'stop', effect }, undefined);
-  else cli.out.remark(effect);
+  const stops = nodesStoppedBy(text);
+  if (stops === null) return;
+  const [inMemory] = await Promise.all([lab.host.call('lab.memoryLoss', { stops, written }), pollLab(lab, cli)]);
+  const onDisk = describeFileLoss(text, await valueOf(lab, 'stream.list', null), written);
+  const effect = [inMemory && `${STOPS_REPLICAS}, which ${inMemory}.`, onDisk].filter(Boolean).join(' ');
+  if (effect !== '') requireLossConfirmed(cli, { name: confirm ?? 'stop', effect }, confirm);
 }

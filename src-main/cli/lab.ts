@@ -1,6 +1,6 @@
 import { commandError } from '#domain/command-errors.ts';
 import { labError } from '#domain/lab/errors.ts';
-import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
+import type { Host, InputOf, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { connectControl } from '#platform/control/connect-control.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
 import { requireNodeForLabs, type Cli } from './cli.ts';
@@ -69,9 +69,11 @@ async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Prom
   if (cli.project !== null) linkProject(workspaceDir, cli.project);
   const registry = await openRegistry(cli);
   const { id } = chosenConnection(cli, registry.list.value, name);
+  const isLabServer = (server: InputOf<'lab.hasServer'>): Promise<boolean> =>
+    withLab({ ...cli, context: null }, ({ host }) => host.call('lab.hasServer', server)).catch(() => false);
   await using opened = await withSecret(
     cli,
-    () => openConnection({ id, registry, workspaceDir, extensions, entries: install.entries }),
+    () => openConnection({ id, registry, workspaceDir, extensions, entries: install.entries, isLabServer }),
     (secret) => registry.giveSecret(id, secret),
   );
   for (const notice of opened.notices) cli.out.remark(notice);

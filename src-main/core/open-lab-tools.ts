@@ -1,5 +1,6 @@
 import { join } from 'node:path';
 import type { Actor } from '#domain/lab/node.ts';
+import { usualReplicasOf } from '#domain/lab/topology.ts';
 import { AccessService } from '#features/access/service/access-service.ts';
 import { CalloutService } from '#features/access/service/callout/callout-service.ts';
 import { clientUrls, reachableUrl } from '#features/cluster/model/client-urls.ts';
@@ -104,7 +105,7 @@ export async function openLabTools(
     listener,
     requireMappings: (next) => names.requireMappings(next),
     requireIdle: (action, by) => requireIdle(router.hostFor(by), action),
-    moveTo: (next, by) => labStates.changeAccess(next, by),
+    moveTo: (next, by, acceptsLoss) => labStates.changeAccess(next, by, acceptsLoss),
   });
   const listeners = new ListenerService({
     lab,
@@ -210,7 +211,14 @@ export async function openLabTools(
     }),
     'site.help': {
       spec: contract['site.help'],
-      handler: () => ({ servers: clientUrls(lab.status.snapshot.value), login: access.help }),
+      handler: () => {
+        const snapshot = lab.status.snapshot.value;
+        return {
+          servers: clientUrls(snapshot),
+          login: access.help,
+          replicas: usualReplicasOf({ kind: 'lab' }, snapshot),
+        };
+      },
     },
     ...load.served,
     ...faults.served,

@@ -1,4 +1,5 @@
 import type { TargetState } from '#domain/connection/connection.ts';
+import { isLabServer } from '#features/cluster/service/is-lab-server.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { logSource } from '#features/cluster/service/log-source.ts';
 import { ConnectionRegistry, type LabEdge } from '#features/connection/service/connection-registry.ts';
@@ -54,6 +55,7 @@ export function openServers(
       files: workspace.files,
       shared: router.everywhere,
       lab: { target: lab, extras: account, login: () => account.loginHelp() },
+      isLabServer: (server) => isLabServer(lab, server),
       onBug: router.onBug,
     }),
   );

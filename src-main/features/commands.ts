@@ -257,7 +257,7 @@ export const GROUPS: readonly CommandGroup[] = [
     title: 'Other clusters:',
     commands: {
       connection: [
-        'find and test other NATS servers; needs no lab',
+        'find and test other NATS servers, and allow changes there; needs no lab',
         async () => (await import('./connection/cli/connection.ts')).connectionCommand,
       ],
       'copy [options] [stream]': [

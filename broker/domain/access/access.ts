@@ -21,6 +21,8 @@ const OwnLogin = z.object({
   login: z.enum(['password', 'nkey']).default('password'),
   /** With `null`, the password is the user's name. The host never returns a password. */
   password: z.string().max(200).nullable().optional(),
+  /** Set if a password is stored: the name under which it is. It stays as it is when the user is renamed. */
+  passwordOf: z.string().optional(),
   /** When the credentials file expires, as an RFC 3339 time. */
   expires: z.iso.datetime({ offset: true }).nullable().default(null),
 });

@@ -34,3 +34,10 @@ export function serverCount(target: TargetState, lab: Pick<LabSnapshot, 'sites' 
   const max = regions ? Math.max(...regions) : lab.nodes.length;
   return target.kind === 'remote' ? Math.max(MAX_REPLICAS, max) : Math.min(MAX_REPLICAS, max);
 }
+
+export const USUAL_REPLICAS = 3;
+
+/** The default number of replicas for a new stream or bucket. */
+export function usualReplicasOf(...servers: Parameters<typeof serverCount>): number {
+  return Math.min(USUAL_REPLICAS, serverCount(...servers));
+}

@@ -216,6 +216,8 @@ try payments
 try --client orders-api
 mcp --read-only
 connection list
+connection allow staging --for 10m
+connection lock staging
 connection test --context production
 copy ORDERS --context production --most 1000
 help stream add

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Access, AccessState } from '#domain/access/access.ts';
+import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { CalloutHelp, RefusedLogin } from './model/callout.ts';
@@ -15,7 +16,7 @@ export const access = {
    */
   'access.write': command({
     effect: 'write',
-    input: Access,
+    input: Access.extend(ACCEPTS_LOSS),
     output: z.object({ how: z.enum(['kept', 'reloaded', 'restarted']), emptied: z.array(z.string()) }),
   }),
   /**

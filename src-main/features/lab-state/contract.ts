@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { PlainShape } from '#domain/lab/lab-shape.ts';
 import { CurrentState } from '#features/cluster/model/current-state.ts';
+import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { LabState, LabStateId, LabStateName, LabStateNote, LabStateWork, ReadyMadeState } from './model/lab-state.ts';
 import { Resized } from './model/resized.ts';
@@ -27,7 +28,7 @@ export const labState = {
   /** Stops the lab, copies the stored data of all nodes, and starts the lab again if it was running. */
   'labState.save': command({
     effect: 'write',
-    input: z.object({ name: LabStateName, note: LabStateNote }),
+    input: z.object({ name: LabStateName, note: LabStateNote, ...ACCEPTS_LOSS }),
     output: Done.extend({ state: LabState }),
   }),
   /**
@@ -36,14 +37,14 @@ export const labState = {
    */
   'labState.restore': command({
     effect: 'write',
-    input: z.object({ id: LabStateId, keepsBefore: z.boolean(), confirm: z.string() }),
+    input: z.object({ id: LabStateId, keepsBefore: z.boolean(), confirm: z.string(), ...ACCEPTS_LOSS }),
     /** `loginChange` describes how the restore changed the lab's logins; `null` if it did not. */
     output: Done.extend({ kept: z.array(LabState), loginChange: z.string().nullable() }),
   }),
   /** Like `labState.restore`, with a ready-made state that comes with Jetlab. */
   'labState.make': command({
     effect: 'write',
-    input: z.object({ id: LabStateId, keepsBefore: z.boolean(), confirm: z.string() }),
+    input: z.object({ id: LabStateId, keepsBefore: z.boolean(), confirm: z.string(), ...ACCEPTS_LOSS }),
     output: Done.extend({ kept: z.array(LabState) }),
   }),
   /**
@@ -56,6 +57,7 @@ export const labState = {
       size: PlainShape,
       /** The streams of the account LAB that keep their replica count when a single node becomes a cluster. */
       keepReplicas: z.array(z.string()).optional(),
+      ...ACCEPTS_LOSS,
     }),
     output: Done.extend(Resized.shape),
   }),

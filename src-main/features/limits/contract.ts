@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ConnectionId } from '#domain/connection/connection.ts';
 import { LabLimits, LimitOrigin, Limits } from '#domain/limits/limits.ts';
+import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 /** The contract for the limits of the lab's account and servers. */
@@ -28,7 +29,7 @@ export const limits = {
    */
   'limits.write': command({
     effect: 'write',
-    input: z.object({ values: Limits, origin: LimitOrigin }),
+    input: z.object({ values: Limits, origin: LimitOrigin, ...ACCEPTS_LOSS }),
     output: z.object({
       how: z.enum(['kept', 'reloaded', 'restarted']),
       /** Sentences about limits that the servers do not apply, that the streams already exceed, or that break MQTT. */

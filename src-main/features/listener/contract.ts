@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { Listeners } from '#domain/lab/listeners.ts';
+import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { ListenerName, ListenerProblems, ListenerState } from './model/state.ts';
@@ -21,7 +22,7 @@ export const listener = {
    */
   'listener.write': command({
     effect: 'write',
-    input: Listeners.partial(),
+    input: Listeners.partial().extend(ACCEPTS_LOSS),
     output: z.object({ how: z.enum(['unchanged', 'kept', 'reloaded', 'restarted']), state: ListenerState }),
   }),
   /**

@@ -1,7 +1,7 @@
 import { toErrorData } from '#domain/to-error-data.ts';
-import { describeMemoryLoss, type Stops } from '#features/stream/model/memory-loss.ts';
+import type { Stops } from '#features/cluster/model/memory-loss.ts';
+import type { Host } from '#features/contracts.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
-import type { World } from '#renderer/state/world.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
 const ConfirmDialog = lazyPart(async () => (await import('#renderer/ui/ConfirmDialog.tsx')).ConfirmDialog);
@@ -11,12 +11,17 @@ const ConfirmDialog = lazyPart(async () => (await import('#renderer/ui/ConfirmDi
  * `stops` says how the servers stop; by default all at once.
  */
 export async function confirmStop(
-  world: World,
+  host: Pick<Host, 'call'>,
   { title, cause = 'This stops the lab', stops = 'all' }: { title: string; cause?: string; stops?: Stops },
   run: () => Promise<unknown>,
 ): Promise<void> {
-  const loss = world.lab && describeMemoryLoss(world.streams ?? [], world.lab, stops);
-  if (!loss) return void (await run());
+  const loss = await host.call('lab.memoryLoss', { stops });
+  if (loss === null) await run();
+  else confirmLoss(title, `${cause}, which ${loss}.`, run);
+}
+
+/** Names a loss of data in memory, and runs the action if the user accepts it. */
+export function confirmLoss(title: string, loss: string, run: () => Promise<unknown>): void {
   openDialog((close) => (
     <ConfirmDialog
       title={title}
@@ -26,9 +31,7 @@ export async function confirmStop(
       explain={(thrown) => toErrorData(thrown, title)}
       onClose={close}
     >
-      <p>
-        {cause}, which {loss}. You cannot undo this.
-      </p>
+      <p>{loss} You cannot undo this.</p>
     </ConfirmDialog>
   ));
 }

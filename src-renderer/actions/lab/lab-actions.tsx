@@ -6,7 +6,7 @@ import { copyText } from '#renderer/ui/copy-text.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
 import { defineAction } from '../action.ts';
-import { confirmStop } from './confirm-stop.tsx';
+import { confirmLoss, confirmStop } from './confirm-stop.tsx';
 
 const LoseAllDialog = lazyPart(async () => (await import('./LoseAllDialog.tsx')).LoseAllDialog);
 
@@ -36,7 +36,7 @@ export const stopAll = defineAction({
   available: (_, world) => isRunning(world) || 'No node is running.',
   run(_, { host, world }) {
     if (world.lab?.persistence !== 'ephemeral' || !world.streams?.length)
-      return confirmStop(world, { title: 'Stop all nodes' }, () => host.call('lab.stop', null));
+      return confirmStop(host, { title: 'Stop all nodes' }, () => host.call('lab.stop', null));
     openDialog((close) => (
       <LoseAllDialog
         title="Stop all nodes"
@@ -81,10 +81,12 @@ export const makeEphemeral = defineAction({
   title: () => 'Make the cluster ephemeral',
   detail: () => 'restarts without data; the persistent data is kept for later',
   available: (_, world) => world.lab?.persistence === 'persistent' || 'The cluster is ephemeral.',
-  run: (_, { host, world }) =>
-    confirmStop(world, { title: 'Make the cluster ephemeral' }, () =>
-      host.call('lab.setPersistence', { persistence: 'ephemeral' }),
-    ),
+  async run(_, { host }) {
+    const loss = await host.call('lab.restartLoss', { stops: 'all' });
+    const change = () => host.call('lab.setPersistence', { persistence: 'ephemeral', acceptsLoss: loss !== null });
+    if (loss === null) await change();
+    else confirmLoss('Make the cluster ephemeral', loss, change);
+  },
 });
 
 export const makePersistent = defineAction({

@@ -1,8 +1,8 @@
 import { Fragment, useRef, useState } from 'react';
 import type { Access, AccessState } from '#domain/access/access.ts';
 import { stopsForLogins } from '#features/access/model/stops.ts';
-import { MemoryLossNote } from '#renderer/features/lab-state/index.ts';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { useRestart } from '#renderer/features/lab-state/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { createFormDraft } from '#renderer/state/form-draft.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -38,7 +38,7 @@ function Editor({ state }: { state: AccessState }) {
   const [round, setRound] = useState(0);
   const form = useRef<HTMLDivElement>(null);
   useFocusStays(form);
-  const write = useCall('access.write');
+  const write = useRestart('access.write');
   const shown: Access = draft ?? state;
   const stops = stopsForLogins(state, shown);
   const change = (part: Partial<Access>) => setDraft({ ...shown, ...part });
@@ -73,7 +73,7 @@ function Editor({ state }: { state: AccessState }) {
         <AccountTables access={shown} onChange={change} />
       </Fragment>
       <div className={styles.save}>
-        {stops !== null && <MemoryLossNote cause="Saving restarts the lab" stops={stops} />}
+        {write.question}
         {write.error && <ErrorNote error={write.error} />}
         <div className="line">
           <Button variant="primary" busy={write.isBusy} isDisabled={draft === null} onPress={() => void save()}>

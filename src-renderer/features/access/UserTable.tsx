@@ -165,7 +165,7 @@ function Login({ user, onChange }: CellProps) {
           aria-label={`New password of ${user.name}`}
           type="password"
           autoComplete="new-password"
-          placeholder="its name"
+          placeholder={user.passwordOf === undefined ? 'its name' : 'saved'}
           size="sm"
           value={user.password ?? ''}
           onChange={(password) => onChange({ password: password || undefined })}

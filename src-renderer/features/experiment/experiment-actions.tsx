@@ -46,14 +46,12 @@ export const startExperiment = defineAction<OnExperiment>({
     if (fault) return 'A fault is set. Clear it first.';
     return world.lab?.phase === 'ready' || 'All nodes must be up. Start them on the Cluster screen.';
   },
-  async run(context, { host, world }) {
+  async run(context, { host }) {
     const text = draftOf(context) ?? (await host.call('experiment.read', context)).text;
     if (!context.destructive) {
       const stops = nodesStoppedBy(text);
       if (stops === null) return start(host, text);
-      return confirmStop(world, { title: `Run ${context.name}`, cause: STOPS_REPLICAS, stops }, () =>
-        start(host, text),
-      );
+      return confirmStop(host, { title: `Run ${context.name}`, cause: STOPS_REPLICAS, stops }, () => start(host, text));
     }
     return openDialog((close) => (
       <ConfirmDialog

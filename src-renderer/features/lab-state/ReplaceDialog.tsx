@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { describeKept } from '#features/lab-state/model/contents.ts';
 import type { LabState, ReadyMadeState } from '#features/lab-state/model/lab-state.ts';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
@@ -13,7 +13,7 @@ import { HoldButton } from '#renderer/ui/HoldButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
 import { describeHolds } from './format-state.ts';
-import { MemoryLossNote } from './MemoryLossNote.tsx';
+import { useRestart } from './use-restart.tsx';
 import { WorkNote } from './WorkNote.tsx';
 
 type ReplaceDialogProps = { onClose: () => void; onDone: () => void } & (
@@ -29,7 +29,7 @@ export function ReplaceDialog({ kind, state, onClose, onDone }: ReplaceDialogPro
   const name = kind === 'restore' ? state.name : state.title;
   const [keepsBefore, setKeeps] = useState(true);
   const [typed, setTyped] = useState('');
-  const call = useCall(kind === 'restore' ? 'labState.restore' : 'labState.make');
+  const call = useRestart(kind === 'restore' ? 'labState.restore' : 'labState.make');
   const work = useTopic('labState.work', null);
   const streams = useTopic('stream.list', null) ?? [];
   const messages = streams.reduce((sum, stream) => sum + stream.messages, 0);
@@ -84,9 +84,7 @@ export function ReplaceDialog({ kind, state, onClose, onDone }: ReplaceDialogPro
       <Checkbox isOn={keepsBefore} onChange={setKeeps} isDisabled={call.isBusy}>
         Save the current lab as a state first
       </Checkbox>
-      {keepsBefore && (
-        <MemoryLossNote cause="This stops the lab" stops="all" note="The saved state does not have their messages." />
-      )}
+      {call.question}
       {!keepsBefore && (
         <>
           <p>{now} will be deleted on all nodes. You cannot undo this.</p>

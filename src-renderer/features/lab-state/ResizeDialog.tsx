@@ -1,7 +1,6 @@
 import { nodesOf } from '#domain/lab/lab-shape.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
-import { isDrained } from '#features/stream/model/source-position.ts';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
@@ -9,9 +8,8 @@ import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
-import { MemoryLossNote } from './MemoryLossNote.tsx';
 import type { ShapeChoice } from './shape-choices.ts';
-import { SourcePositionNote } from './SourcePositionNote.tsx';
+import { useRestart } from './use-restart.tsx';
 import { WorkNote } from './WorkNote.tsx';
 
 /** The description of each lab topology, such as one node or two regions: what it is good for, in a sentence or two. */
@@ -26,7 +24,7 @@ const WORDS: Record<string, string> = {
 
 /** Explains which data moves and which stays, then changes the lab's number of nodes. */
 export function ResizeDialog({ choice, onClose }: { choice: ShapeChoice; onClose: () => void }) {
-  const resize = useCall('lab.resize');
+  const resize = useRestart('lab.resize');
   const work = useTopic('labState.work', null);
   const streams = useTopic('stream.list', null) ?? [];
   const { name, label, shape } = choice;
@@ -60,10 +58,7 @@ export function ResizeDialog({ choice, onClose }: { choice: ShapeChoice; onClose
         in the meantime does not move.
       </p>
       {shape === 1 && <Note kind="late">Each stream gets one replica.</Note>}
-      <MemoryLossNote cause="This stops the lab" stops="move" />
-      {streams.filter(isDrained).map((stream) => (
-        <SourcePositionNote key={stream.name} name={stream.name} />
-      ))}
+      {resize.question}
       {work?.at === 'working' && <WorkNote work={work} />}
       {resize.error && <ErrorNote error={resize.error} />}
     </Dialog>

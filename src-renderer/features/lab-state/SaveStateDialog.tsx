@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
@@ -7,7 +7,7 @@ import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
-import { MemoryLossNote } from './MemoryLossNote.tsx';
+import { useRestart } from './use-restart.tsx';
 import { WorkNote } from './WorkNote.tsx';
 
 /**
@@ -17,7 +17,7 @@ import { WorkNote } from './WorkNote.tsx';
 export function SaveStateDialog({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState('');
   const [note, setNote] = useState('');
-  const save = useCall('labState.save');
+  const save = useRestart('labState.save');
   const work = useTopic('labState.work', null);
   const run = async () => {
     const saved = await save.call({ name: name.trim(), note: note.trim() });
@@ -55,7 +55,7 @@ export function SaveStateDialog({ onClose }: { onClose: () => void }) {
         )}
       </Field>
       <Field label="Note">{(ids) => <Input {...ids} size="lg" value={note} onChange={setNote} />}</Field>
-      <MemoryLossNote cause="Saving stops the lab" stops="all" note="The saved state does not have their messages." />
+      {save.question}
       {work?.at === 'working' && <WorkNote work={work} />}
       {save.error && <ErrorNote error={save.error} />}
     </Dialog>

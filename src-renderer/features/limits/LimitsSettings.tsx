@@ -3,8 +3,8 @@ import { formatOrigin, LIMIT_FIELDS, LIMIT_NAMES, parseLimits, writeLimits } fro
 import type { LabLimits, LimitName, LimitOrigin } from '#domain/limits/limits.ts';
 import { restartsFor } from '#features/limits/model/change.ts';
 import { WRITTEN } from '#features/limits/model/written.ts';
-import { MemoryLossNote } from '#renderer/features/lab-state/index.ts';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { useRestart } from '#renderer/features/lab-state/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { createFormDraft } from '#renderer/state/form-draft.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -35,7 +35,7 @@ export function LimitsSettings() {
 function Editor({ state }: { state: LabLimits }) {
   const [draft, setDraft] = useLimitsDraft();
   const [remarks, setRemarks] = useState<string[]>([]);
-  const write = useCall('limits.write');
+  const write = useRestart('limits.write');
   const { texts, origin } = draft ?? { texts: writeLimits(state.values), origin: BY_HAND };
   const { limits, problems } = parseLimits(texts);
   const edit = (name: LimitName, text: string) => setDraft({ texts: { ...texts, [name]: text }, origin: BY_HAND });
@@ -93,7 +93,7 @@ function Editor({ state }: { state: LabLimits }) {
             {remark}
           </Note>
         ))}
-        {restartsFor(state.values, limits) && <MemoryLossNote cause="Saving restarts each node" stops="in-turn" />}
+        {write.question}
         {write.error && draft && <ErrorNote error={write.error} />}
         <div className="line">
           <Button

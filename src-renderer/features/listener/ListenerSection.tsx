@@ -9,8 +9,8 @@ import {
   type ListenerName,
   type ListenerState,
 } from '#features/listener/model/state.ts';
-import { confirmStop, useToolsNow } from '#renderer/actions/index.ts';
-import { useAnswer, useCall, useTopic } from '#renderer/host/index.ts';
+import { useRestart } from '#renderer/features/lab-state/index.ts';
+import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';
@@ -38,25 +38,15 @@ interface ListenerSectionProps {
  * The on/off switch of one listener. While the listener is on, also shows its URLs, its login and sample client code.
  */
 export function ListenerSection({ state, name, text, opened, closed, field }: ListenerSectionProps) {
-  const tools = useToolsNow();
-  const write = useCall('listener.write');
+  const write = useRestart('listener.write');
   const isOn = isOpen(state, name);
   const change = isOn ? closed : opened;
   const restarts = needsRestart(state, { ...state, ...change });
   const title = LISTENER_TITLES[name];
-  const toggle = () => {
-    if (!restarts) return void write.call(change);
-    const asked = {
-      title: `${isOn ? 'Close' : 'Open'} ${title}`,
-      cause: 'Each node restarts',
-      stops: 'in-turn',
-    } as const;
-    void confirmStop(tools().world, asked, async () => void write.call(change));
-  };
   return (
     <section className={styles.section} aria-label={title}>
       <header>
-        <Switch isOn={isOn} isDisabled={write.isBusy} onChange={toggle}>
+        <Switch isOn={isOn} isDisabled={write.isBusy} onChange={() => void write.call(change)}>
           <h2>{title}</h2>
         </Switch>
         <p>{text}</p>
@@ -66,6 +56,7 @@ export function ListenerSection({ state, name, text, opened, closed, field }: Li
           </p>
         )}
       </header>
+      {write.question}
       {write.error && <ErrorNote error={write.error} />}
       {isOn && <Help state={state} name={name} field={field} />}
     </section>

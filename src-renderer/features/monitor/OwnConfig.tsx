@@ -1,8 +1,8 @@
 import { useMemo } from 'react';
 import type { ErrorData } from '#domain/errors.ts';
 import { completeServerOptions } from '#features/cluster/model/server-config/complete.ts';
-import { MemoryLossNote } from '#renderer/features/lab-state/index.ts';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { useRestart } from '#renderer/features/lab-state/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { createFormDraft } from '#renderer/state/form-draft.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -18,7 +18,7 @@ const useConfigDraft = createFormDraft<string>('Your configuration of the nodes'
 export function OwnConfig() {
   const kept = useTopic('lab.ownConfig', null);
   const [edited, setEdited] = useConfigDraft();
-  const write = useCall('lab.writeOwnConfig');
+  const write = useRestart('lab.writeOwnConfig');
   const text = edited ?? kept ?? '';
   const isChanged = edited !== null && edited !== kept;
   const problems = useMemo(() => problemsOf(write.error, text), [write.error, text]);
@@ -49,7 +49,7 @@ export function OwnConfig() {
         complete={complete}
         problems={problems}
       />
-      {isChanged && <MemoryLossNote cause="If the servers cannot reload a line, each node restarts" stops="in-turn" />}
+      {write.question}
       {write.error && <ErrorNote error={write.error} />}
       <div className="line">
         <Button variant="primary" busy={write.isBusy} isDisabled={!isChanged} onPress={() => void apply()}>

@@ -1,6 +1,8 @@
 import type { ErrorData } from '#domain/errors.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { STOPS_NODE } from '#features/trial/model/node-stops.ts';
+import { confirmStop } from '#renderer/actions/index.ts';
+import { useCall, useHost, useTopic } from '#renderer/host/index.ts';
 import { commandHere } from '#renderer/state/command-target.ts';
 import { useWorld } from '#renderer/state/world.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -20,6 +22,8 @@ export function TrialDialog({ program, onClose }: { program: string; onClose: ()
   const [start, stop] = [useCall('trial.start'), useCall('trial.stop')];
   const command = commandHere(useWorld(), `jetlab try --client ${shellWord(program)}`);
   const error = start.error ?? stop.error ?? (run?.at === 'failed' ? (run.error as ErrorData) : null);
+  const host = useHost();
+  const begin = () => confirmStop(host, { title: 'Start the trial', ...STOPS_NODE }, () => start.call({ program }));
   const isRunning = run?.at === 'running';
   return (
     <Dialog
@@ -33,7 +37,7 @@ export function TrialDialog({ program, onClose }: { program: string; onClose: ()
           size="lg"
           variant="primary"
           busy={start.isBusy || stop.isBusy}
-          onPress={() => void (isRunning ? stop.call(null) : start.call({ program }))}
+          onPress={() => void (isRunning ? stop.call(null) : begin())}
         >
           {isRunning ? 'Stop the trial' : run === null ? 'Start the trial' : 'Try again'}
         </Button>
@@ -42,8 +46,7 @@ export function TrialDialog({ program, onClose }: { program: string; onClose: ()
       {run === null && (
         <p>
           For about a minute, Jetlab loses messages and acks of this program, cuts its connection and kills a node. A
-          stream in memory with one replica can lose its messages. A worker that gets no messages gets some from Jetlab,
-          and they stay in your streams.
+          worker that gets no messages gets some from Jetlab, and they stay in your streams.
         </p>
       )}
       {run?.at === 'running' && (

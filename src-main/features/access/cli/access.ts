@@ -2,8 +2,8 @@ import { fstatSync } from 'node:fs';
 import { Option, type Command } from 'commander';
 import { readSecret } from '#cli/ask-secret.ts';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { confirmDeletion, confirmOption } from '#cli/confirm-loss.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
 import { Access, Encryption, LAB_ACCOUNT, LoginMode, type AccessUser } from '#domain/access/access.ts';
@@ -13,7 +13,6 @@ import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { parseTime } from '#domain/text/moment.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { accessError } from '../model/errors.ts';
-import { stopsForLogins } from '../model/stops.ts';
 import { addCalloutCommand } from './callout.ts';
 import { accessLines, answerLines } from './format.ts';
 import '#domain/problem-texts.ts';
@@ -32,15 +31,11 @@ interface UserOptions {
 
 /** Defines `jetlab access`, which shows and changes who may connect to the lab and what they may do. */
 export function accessCommand(access: Command, cli: () => Cli): void {
-  const write = async (lab: Lab, next: Access): Promise<void> => {
-    const done = await lab.host.call('access.write', next);
+  const write = async (lab: Lab, next: Access, confirm?: string): Promise<void> => {
+    const done = await restarting(cli(), confirm, (acceptsLoss) =>
+      lab.host.call('access.write', { ...next, acceptsLoss }),
+    );
     cli().out.answer(done, () => formatDone(done));
-  };
-  /** Like `write`, but first asks the user for confirmation if the change restarts the lab. */
-  const writeConfirmed = async (lab: Lab, next: Access, confirm: string | undefined): Promise<void> => {
-    const stops = stopsForLogins(await presentAccess(lab), next);
-    if (stops !== null) await confirmStop(lab, cli(), { cause: 'This restarts the lab', stops }, confirm);
-    await write(lab, next);
   };
 
   access
@@ -69,7 +64,7 @@ export function accessCommand(access: Command, cli: () => Cli): void {
         }
         await withLab(cli(), async (lab) => {
           const present = await presentAccess(lab);
-          await writeConfirmed(lab, { ...present, mode, encryption: encryption ?? present.encryption }, confirm);
+          await write(lab, { ...present, mode, encryption: encryption ?? present.encryption }, confirm);
         });
       },
     );
@@ -108,7 +103,7 @@ export function accessCommand(access: Command, cli: () => Cli): void {
         const present = await presentAccess(lab);
         const isThere = present.accounts.some(({ users }) => users.some((user) => user.name === name));
         if (!isThere) throw accessError('login-unknown', { user: name });
-        await confirmLoss(cli(), { name, effect: `This deletes the user ${name} and its credentials.` }, confirm);
+        await confirmDeletion(cli(), { name, effect: `This deletes the user ${name} and its credentials.` }, confirm);
         await write(lab, without(present, name));
       }),
     );
@@ -129,7 +124,7 @@ export function accessCommand(access: Command, cli: () => Cli): void {
     .option(...CONFIRM_STOP)
     .action((file: string, { confirm }: { confirm?: string }) =>
       withLab(cli(), async (lab) => {
-        await writeConfirmed(lab, readAccess(file), confirm);
+        await write(lab, readAccess(file), confirm);
       }),
     );
 

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import '#domain/problem-texts.ts';
 import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
@@ -34,11 +34,9 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
   const write = (callout: Callout | null, confirm: string | undefined): Promise<void> =>
     withLab(cli(), async (lab) => {
       const present = Access.parse(await valueOf(lab, 'access.state', null));
-      const stops = stopsForLogins(present, { ...present, callout });
-      if (stops !== null) {
-        await confirmStop(lab, cli(), { cause: 'This restarts the lab', stops }, confirm);
-        await lab.host.call('access.write', { ...present, callout });
-      }
+      const next = { ...present, callout };
+      if (stopsForLogins(present, next) !== null)
+        await restarting(cli(), confirm, (acceptsLoss) => lab.host.call('access.write', { ...next, acceptsLoss }));
       await show(lab);
     });
 

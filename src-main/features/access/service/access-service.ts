@@ -33,6 +33,7 @@ import type { Workspace } from '#platform/workspace/workspace.ts';
 import { access as accessPart } from '../contract.ts';
 import { checkAccess } from '../model/check-access.ts';
 import { accessError } from '../model/errors.ts';
+import { withKeptPasswords, withPasswordMarks } from '../model/kept-passwords.ts';
 import { rulesFor, type AccessAnswer } from '../model/may.ts';
 import { stopsForLogins } from '../model/stops.ts';
 import { askPermission } from './ask-permission.ts';
@@ -56,7 +57,7 @@ interface AccessServiceOptions {
    * Moves the lab's streams to servers that use the login settings `next`. The move is needed because those settings
    * give the accounts different names. Resolves with the streams that are empty after the move.
    */
-  moveTo(next: KeptAccess, by: Actor): Promise<{ emptied: string[] }>;
+  moveTo(next: KeptAccess, by: Actor, acceptsLoss: boolean | undefined): Promise<{ emptied: string[] }>;
 }
 
 /** Manages the lab's accounts, users and permissions. */
@@ -71,7 +72,7 @@ export class AccessService {
     options.lab.onRun(() => this.changed());
     this.served = serve(accessPart, {
       'access.state': () => this.#state,
-      'access.write': (edited, { actor }) => this.#write(edited, actor),
+      'access.write': ({ acceptsLoss, ...edited }, { actor }) => this.#write(edited, actor, acceptsLoss),
       'access.ask': ({ user, subject }) => this.#ask(user, subject),
       'access.help': ({ user }) => this.helpFor(user),
       'access.renew': async () => {
@@ -89,10 +90,11 @@ export class AccessService {
     this.#state.set(this.#read());
   }
 
-  async #write(edited: Access, by: Actor): Promise<OutputOf<'access.write'>> {
+  async #write(given: Access, by: Actor, acceptsLoss: boolean | undefined): Promise<OutputOf<'access.write'>> {
+    const before = this.#kept();
+    const edited = withKeptPasswords(given, before.access);
     const problem = checkAccess(edited);
     if (problem !== null) throw natsError('invalid-config', { ...problem, advice: ADVICE });
-    const before = this.#kept();
     const next = withSecrets(keptAccess(edited, before.access));
     const stops = stopsForLogins(before.access, edited);
     const { lab, listener, requireIdle, requireMappings, moveTo } = this.#options;
@@ -105,12 +107,12 @@ export class AccessService {
     const restarts = isRunning && stops !== null;
     if (movesStreams || restarts) requireIdle('Another way to log in', by);
     if (movesStreams) {
-      const { emptied } = await moveTo(next, by);
+      const { emptied } = await moveTo(next, by, acceptsLoss);
       this.changed();
       return { how: 'restarted', emptied };
     }
     await withTimeline(listener, { kind: restarts ? 'access.restart' : 'access.write', by }, () =>
-      restarts ? this.#restart(before, next, by) : this.#reload(next),
+      restarts ? this.#restart(before, next, { by, acceptsLoss }) : this.#reload(next),
     );
     this.changed();
     return { how: restarts ? 'restarted' : isRunning ? 'reloaded' : 'kept', emptied: [] };
@@ -125,8 +127,8 @@ export class AccessService {
    * Restarts the lab with the login settings `next`, for changes that the servers cannot reload. If the servers fail to
    * start, restarts the lab with the settings `before`.
    */
-  async #restart(before: KeptAccess, next: KeptAccess, by: Actor): Promise<void> {
-    await this.#options.lab.atRest(by, async (life) => {
+  async #restart(before: KeptAccess, next: KeptAccess, restart: Parameters<LabService['atRest']>[0]): Promise<void> {
+    await this.#options.lab.atRest(restart, async (life) => {
       this.#keep(next);
       try {
         await life.start();
@@ -220,7 +222,7 @@ export class AccessService {
     const { account, access } = this.#kept();
     const { certificates } = access;
     return {
-      ...shownAccess(account, access),
+      ...withPasswordMarks(shownAccess(account, access), access),
       certificatesEnd: certificates === null ? null : certificatesEnd(certificates),
       folder: this.#folder,
     };

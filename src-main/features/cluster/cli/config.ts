@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
 import { isJetlabError } from '#domain/errors.ts';
@@ -41,9 +41,9 @@ export function configCommand(config: Command, cli: () => Cli): void {
             cli().out.answer({ text: own }, () => own.trimEnd() || 'You have added nothing.');
             return;
           }
-          const cause = 'If the servers cannot reload a line, each node restarts';
-          await confirmStop(lab, cli(), { cause, stops: 'in-turn' }, confirm);
-          const done = await lab.host.call('lab.writeOwnConfig', { text });
+          const done = await restarting(cli(), confirm, (acceptsLoss) =>
+            lab.host.call('lab.writeOwnConfig', { text, acceptsLoss }),
+          );
           const words = {
             reloaded: 'All nodes use it now.',
             restarted: 'All nodes were restarted one by one, and use it now.',

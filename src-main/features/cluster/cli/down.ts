@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { pollUntil } from '#broker/wait/index.ts';
 import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { confirmDeletion } from '#cli/confirm-loss.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
@@ -15,8 +15,15 @@ const GONE_MS = 30_000;
 const POLL_MS = 50;
 
 export function downCommand(command: Command, cli: () => Cli): void {
-  command.option(...CONFIRM_STOP).action(async ({ confirm }: { confirm?: string }) => {
-    await withLab(cli(), (lab) => confirmStop(lab, cli(), { cause: 'This stops the lab', stops: 'all' }, confirm));
+  command.option(
+    '--confirm <word>',
+    'write stop, so that a terminal does not ask before streams in memory are emptied',
+  );
+  command.action(async ({ confirm }: { confirm?: string }) => {
+    // A host that cannot answer this must still be able to end.
+    const loss = await withLab(cli(), ({ host }) => host.call('lab.memoryLoss', { stops: 'all' }).catch(() => null));
+    if (loss !== null)
+      await confirmDeletion(cli(), { name: 'stop', effect: `This stops the lab, which ${loss}.` }, confirm);
     const gone = await shutDown(cli());
     cli().out.answer({ ended: gone }, () => {
       const named = gone.map(({ what, pid }) => `${what} (pid ${pid})`).join(', ');

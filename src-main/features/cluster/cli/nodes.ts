@@ -10,13 +10,18 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { describeState } from './format-node.ts';
 import { NODE_HELP, nodeOf } from './node-of.ts';
 
+/** These actions are faults: what they do to streams in memory is what a real server would do. */
+const ENDS_PROCESS = new Set(['kill', 'stop', 'restart', 'lame-duck']);
+
 /** Defines a command that acts on one node, such as `jetlab kill n1`. The command's name selects the action. */
 export function nodeCommand(command: Command, cli: () => Cli): void {
   const operation = command.name() as Exclude<keyof typeof NODE_OPERATIONS, 'wipe'>;
   explainArguments(command, NODE_HELP).action((word: string) =>
     withLab(cli(), async (lab) => {
       const node = await nodeOf(lab, word);
+      const loss = ENDS_PROCESS.has(operation) ? await lab.host.call('lab.memoryLoss', { stops: { node } }) : null;
       await lab.host.call(NODE_OPERATIONS[operation].kind, { node });
+      if (loss !== null) cli().out.remark(`The end of ${node} ${loss}.`);
       await printState(lab, cli(), operation, node);
     }),
   );

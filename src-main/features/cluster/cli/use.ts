@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { withLab } from '#cli/lab.ts';
 import { ServerVersion } from '#domain/lab/server-version.ts';
 import { NODE_HELP, nodeOf } from './node-of.ts';
@@ -18,9 +18,9 @@ export function useCommand(use: Command, cli: () => Cli): void {
       }
       return withLab(cli(), async (lab) => {
         const node = word === undefined ? null : await nodeOf(lab, word);
-        const cause = `This restarts ${node ?? 'each node'}`;
-        await confirmStop(lab, cli(), { cause, stops: node === null ? 'in-turn' : { node } }, confirm);
-        const done = await lab.host.call('lab.useVersion', { version, node });
+        const done = await restarting(cli(), confirm, (acceptsLoss) =>
+          lab.host.call('lab.useVersion', { version, node, acceptsLoss }),
+        );
         cli().out.answer(
           done,
           () => `${node === null ? 'Every node has' : `${node} has`} nats-server ${done.release} now.`,

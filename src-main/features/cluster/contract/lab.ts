@@ -3,6 +3,7 @@ import { LabSnapshot, LabSummary, Persistence } from '#domain/lab/lab.ts';
 import { NodeName } from '#domain/lab/node.ts';
 import { ServerVersion } from '#domain/lab/server-version.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
+import { ACCEPTS_LOSS, Stops } from '../model/memory-loss.ts';
 
 const nothing = z.null();
 
@@ -21,7 +22,26 @@ export const lab = {
    * Switches between persistent and ephemeral storage, and restarts the cluster. Persistent data is kept while
    * ephemeral storage is on.
    */
-  'lab.setPersistence': command({ effect: 'write', input: z.object({ persistence: Persistence }), output: nothing }),
+  'lab.setPersistence': command({
+    effect: 'write',
+    input: z.object({ persistence: Persistence, ...ACCEPTS_LOSS }),
+    output: nothing,
+  }),
+  /**
+   * What the streams in memory lose if these servers stop and nothing is carried over, as the end of a sentence; `null`
+   * if nothing. The streams in `written` count even if they are empty now.
+   */
+  'lab.memoryLoss': command({
+    effect: 'read',
+    input: z.object({ stops: Stops, written: z.array(z.string()).optional() }),
+    output: z.string().nullable(),
+  }),
+  /** What the error `restart-loses-data` would name for such a restart; `null` if Jetlab can keep everything. */
+  'lab.restartLoss': command({
+    effect: 'read',
+    input: z.object({ stops: Stops, version: ServerVersion.optional() }),
+    output: z.string().nullable(),
+  }),
   /** The lines that the user adds to the configuration of every server. */
   'lab.ownConfig': topic({ past: 'none', params: z.null(), value: z.string() }),
   /**
@@ -30,7 +50,7 @@ export const lab = {
    */
   'lab.writeOwnConfig': command({
     effect: 'write',
-    input: z.object({ text: z.string().max(100_000) }),
+    input: z.object({ text: z.string().max(100_000), ...ACCEPTS_LOSS }),
     output: z.object({
       how: z.enum(['reloaded', 'restarted']),
       /**
@@ -46,7 +66,7 @@ export const lab = {
    */
   'lab.useVersion': command({
     effect: 'write',
-    input: z.object({ version: ServerVersion, node: NodeName.nullable() }),
+    input: z.object({ version: ServerVersion, node: NodeName.nullable(), ...ACCEPTS_LOSS }),
     output: z.object({ release: z.string() }),
   }),
   /**
@@ -65,6 +85,12 @@ export const lab = {
    * subscribes, these lists can be a few seconds old.
    */
   'lab.lookAgain': command({ effect: 'write', input: z.null(), output: nothing }),
+  /** Whether a connection with these addresses, whose server has sent this id, is to the running lab. */
+  'lab.hasServer': command({
+    effect: 'read',
+    input: z.object({ id: z.string(), urls: z.array(z.string()) }),
+    output: z.boolean(),
+  }),
   'lab.dismissNotice': command({ effect: 'write', input: z.object({ id: z.string() }), output: nothing }),
   /** Shuts down the host itself, with its servers, links and socket. `jetlab down` calls it. */
   'lab.shutdown': command({ effect: 'write', input: z.null(), output: nothing }),

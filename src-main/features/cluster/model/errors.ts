@@ -1,4 +1,5 @@
 import { defineErrors } from '#domain/errors.ts';
+import { shellWord } from '#domain/text/shell-word.ts';
 
 const catalogue = {
   'server-version-unsafe': (d: { version: string; since: string; things: string[] }) => ({
@@ -8,6 +9,14 @@ const catalogue = {
   'server-version-refused': (d: { version: string; reason: string }) => ({
     message: `The lab does not run with nats-server ${d.version}. ${d.reason}`,
     help: 'The nodes have their former version again. Read the log of the node, or choose another version.',
+  }),
+  'restart-loses-data': (d: { loss: string }) => ({
+    message: d.loss,
+    help: 'Nothing was changed. Confirm the loss, or save the data first.',
+  }),
+  'memory-not-restored': (d: { streams: { label: string; folder: string; reason: string }[] }) => ({
+    message: `The servers have restarted. ${d.streams.map(({ label, reason }) => `Jetlab could not restore ${label}: ${reason}`).join(' ')}`,
+    help: `The messages are in a backup: ${d.streams.map(({ folder }) => `\`jetlab stream restore ${shellWord(folder)}\``).join(', ')}.`,
   }),
   'lab-too-large': (d: { nodes: number; needed: string; free: string }) => ({
     message: `A lab of ${d.nodes} nodes does not fit into the memory: it needs ${d.needed} more, and ${d.free} are free.`,

@@ -1,7 +1,7 @@
 import type { BrokerHost } from '#broker/index.ts';
 import type { AppLog } from '#platform/workspace/app-log.ts';
 
-/** Blocks the connections of applications to the lab while Jetlab moves the lab's streams. */
+/** Blocks the connections of applications to the lab while Jetlab backs up and restores the lab's streams. */
 export class ClientBlock {
   readonly #host: () => BrokerHost | undefined;
   readonly #log: AppLog;
@@ -31,10 +31,12 @@ export class ClientBlock {
    * Disconnects all clients and refuses new ones until `work` has finished or failed, even if `work` restarts the lab.
    */
   async during<T>(work: () => Promise<T>): Promise<T> {
+    if (this.#isOn) return work();
     this.#isOn = true;
     try {
-      await this.#host()?.setClientsBlocked(true);
-      for (const step of this.#before) await step();
+      const host = this.#host();
+      await host?.setClientsBlocked(true);
+      if (host) for (const step of this.#before) await step();
       return await work();
     } finally {
       this.#isOn = false;

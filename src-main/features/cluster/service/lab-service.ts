@@ -19,6 +19,7 @@ import type { LabRun } from './lab-run.ts';
 import { LabShapes } from './lab-shapes.ts';
 import { LabStatus } from './lab-status.ts';
 import { LabStorage } from './lab-storage.ts';
+import { LabMemory } from './memory/lab-memory.ts';
 import { wrongMetaSizes } from './meta-size.ts';
 import { NodePrograms } from './node-programs.ts';
 import { notifyLeftovers, notifyMetaSize, notifyPorts, notifyUnhealthy, notifyUnlisted } from './notice-texts.ts';
@@ -50,6 +51,7 @@ export class LabService {
   readonly storage: LabStorage;
   readonly shapes: LabShapes;
   readonly clientBlock: ClientBlock;
+  readonly memory: LabMemory;
   readonly elections = new StartElections();
   readonly #options: LabServiceOptions;
   readonly #listener: LabListener;
@@ -88,6 +90,7 @@ export class LabService {
     });
     this.shapes = new LabShapes(setup, this.status);
     this.clientBlock = new ClientBlock(() => this.#run?.host, options.log);
+    this.memory = new LabMemory(this, options.workspace.files.backups);
     this.watch = new LabPoller(this.status, this.#listener);
     notices.forEach((text, i) => this.status.notices.post(`workspace-${i}`, text));
     this.status.publish();
@@ -174,14 +177,17 @@ export class LabService {
     this.#beforeReady.push(step);
   }
 
-  /** Changes the kind of storage, and restarts the lab if it is running. Persistent data is kept. */
-  async setPersistence(persistence: Persistence, by: Actor): Promise<void> {
+  /** Changes the kind of storage, and restarts the lab if it is running. Persistent data is kept, also that in memory. */
+  async setPersistence(persistence: Persistence, by: Actor, acceptsLoss: boolean | undefined): Promise<void> {
     if (this.status.persistence === persistence) return;
     if (persistence === 'persistent') requireFittingStores(this.#options.workspace, this.shapes.of('persistent'));
     const wasRunning = this.status.intent === 'running' || this.status.intent === 'starting';
     if (wasRunning) {
       this.#callOff(by);
-      await this.#next(() => this.#stop(by));
+      const stop = () => this.#stop(by);
+      await this.#next(() =>
+        persistence === 'ephemeral' ? this.memory.across({ stops: 'all', acceptsLoss }, stop) : stop(),
+      );
     }
     this.usePersistence(persistence);
     if (wasRunning) await this.start(by);
@@ -197,20 +203,22 @@ export class LabService {
 
   /**
    * Stops the lab and calls `work`, which is permitted to change the stored data and to start and stop the lab. An
-   * ephemeral lab keeps its data meanwhile. Other requests to start, stop or reset the lab wait until `work` has
+   * ephemeral lab keeps its data meanwhile, and streams in memory are carried over. Other requests to start, stop or reset the lab wait until `work` has
    * finished. With `isStrict`, a start fails unless every node becomes ready.
    */
   async atRest<T>(
-    by: Actor,
+    { by, acceptsLoss }: { by: Actor; acceptsLoss: boolean | undefined },
     work: (life: { start(options?: { isStrict: boolean }): Promise<void>; stop(): Promise<void> }) => Promise<T>,
   ): Promise<T> {
     this.#requireStartable();
     this.#callOff(by);
     return this.#next(() =>
-      this.storage.keepingEphemeral(async () => {
-        await this.#stop(by);
-        return await work({ start: (options) => this.#start(by, options?.isStrict), stop: () => this.#stop(by) });
-      }),
+      this.storage.keepingEphemeral(() =>
+        this.memory.across({ stops: 'all', acceptsLoss }, async () => {
+          await this.#stop(by);
+          return await work({ start: (options) => this.#start(by, options?.isStrict), stop: () => this.#stop(by) });
+        }),
+      ),
     );
   }
 
@@ -224,6 +232,10 @@ export class LabService {
   async #start(by: Actor | null, isStrict = false): Promise<void> {
     if (this.status.intent === 'running' && this.#run !== null) return this.#startNodes(this.#run, by, isStrict);
     await this.#closeRun();
+    await (this.memory.isPending ? this.clientBlock.during(() => this.#boot(by, isStrict)) : this.#boot(by, isStrict));
+  }
+
+  async #boot(by: Actor | null, isStrict: boolean): Promise<void> {
     const attempt = new AbortController();
     this.#attempt = attempt;
     const { status } = this;
@@ -252,6 +264,7 @@ export class LabService {
       const misled = await wrongMetaSizes(status.nodes, (node) => this.run.monitorOf(node), attempt.signal);
       notifyMetaSize(status.notices, misled, status.nodes.length);
       await reportExposed(this.run, status);
+      await this.memory.restore();
       if (isAnswered) for (const step of this.#beforeReady) await step();
       attempt.signal.throwIfAborted();
       status.boot = afterAnswer(status.boot, isAnswered, Date.now());
@@ -388,7 +401,10 @@ export class LabService {
       const allReady = status.allNodes.every((name) => status.state(name).at === 'ready');
       if (allReady) notifyUnhealthy(status.notices, []);
       // A start that failed or was cancelled may still succeed: mark the lab as running once all nodes are ready.
-      if (status.intent === 'failed' && this.#run === run && allReady) this.#running();
+      if (status.intent !== 'failed' || this.#run !== run || !allReady) return;
+      this.#running();
+      if (this.memory.isPending)
+        this.clientBlock.during(() => this.memory.restore()).catch((error: unknown) => this.#failed(error));
     });
     run.cluster.onLayout((layout) => {
       status.useLayout(layout);

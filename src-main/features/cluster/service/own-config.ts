@@ -28,21 +28,26 @@ export class OwnConfig {
    *
    * @throws JetlabError `invalid-config` with the line; then nothing has changed
    */
-  async write(text: string, by: Actor): Promise<'reloaded' | 'restarted'> {
+  async write(text: string, by: Actor, acceptsLoss: boolean | undefined): Promise<'reloaded' | 'restarted'> {
     const problem =
       checkAdditions(text) ?? findOwnListener(text, this.#lab.run.cluster.listeners) ?? (await this.#check(text));
     if (problem !== null) throw invalidLines(problem);
-    const how = await reloadConfig(this.#lab, { additions: text }).then(
-      () => 'reloaded' as const,
+    const keep = (): void => {
+      this.#store.write('own-config', text);
+      this.text.set(text);
+    };
+    return reloadConfig(this.#lab, { additions: text }).then(
+      () => {
+        keep();
+        return 'reloaded' as const;
+      },
       async (error: unknown) => {
         if (!isJetlabError(error, 'server-refused')) throw error;
-        await restartInTurn(this.#lab, { additions: text }, { additions: this.#lab.run.cluster.additions }, by);
+        const before = { additions: this.#lab.run.cluster.additions };
+        await restartInTurn(this.#lab, { change: { additions: text }, before, by, acceptsLoss }, keep);
         return 'restarted' as const;
       },
     );
-    this.#store.write('own-config', text);
-    this.text.set(text);
-    return how;
   }
 
   /**

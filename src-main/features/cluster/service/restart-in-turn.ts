@@ -4,14 +4,30 @@ import { natsError } from '#domain/nats-errors.ts';
 import { untilApiAnswers } from './api-answers.ts';
 import type { LabService } from './lab-service.ts';
 
+interface Change {
+  change: ConfigChange;
+  /** The values that `change` replaces. */
+  before: ConfigChange;
+  by: Actor;
+  acceptsLoss: boolean | undefined;
+}
+
 /**
  * Applies a change that the servers cannot reload. The ready nodes restart one by one, so that replicated streams stay
  * available.
  *
- * @param before the values that `change` replaces
- * @throws JetlabError `invalid-config` if a node does not start with the change; all nodes then return to `before`
+ * @param keep saves the change. It is called as soon as all nodes have it, also if a stream in memory is not restored
+ * @throws JetlabError `invalid-config` if a node does not start with the change; all nodes then return to `before`.
+ * Also like `LabMemory.across`
  */
-export async function restartInTurn(lab: LabService, change: ConfigChange, before: ConfigChange, by: Actor) {
+export function restartInTurn(lab: LabService, change: Change, keep: () => void): Promise<void> {
+  return lab.memory.across({ stops: 'in-turn', acceptsLoss: change.acceptsLoss }, async () => {
+    await restartEach(lab, change);
+    keep();
+  });
+}
+
+async function restartEach(lab: LabService, { change, before, by }: Change): Promise<void> {
   const { cluster } = lab.run;
   await cluster.rewrite(change).catch(async (error: unknown) => {
     await cluster.rewrite(before);

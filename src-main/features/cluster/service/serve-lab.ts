@@ -16,10 +16,13 @@ import { serve, type ValueSource } from '#platform/rpc/serve.ts';
 import { lab as labPart } from '../contract/lab.ts';
 import { node as nodePart } from '../contract/node.ts';
 import { raft as raftPart } from '../contract/raft.ts';
+import { describeMemoryLoss } from '../model/memory-loss.ts';
 import { connectionsSource } from './connections-source.ts';
+import { isLabServer } from './is-lab-server.ts';
 import { NO_LISTENER, type LabListener } from './lab-listener.ts';
 import type { LabService } from './lab-service.ts';
 import { logSource } from './log-source.ts';
+import { heldStreams } from './memory/held-streams.ts';
 import type { OwnConfig } from './own-config.ts';
 import { RaftLogs } from './raft-logs.ts';
 import { reportExposed } from './report-exposed.ts';
@@ -107,20 +110,27 @@ export function serveLab({
         requireConfirmed(confirm, 'reset');
         await withTimeline(listener, { kind: 'lab.reset', by: actor }, () => lab.reset(actor));
       },
-      'lab.setPersistence': async ({ persistence }, { actor }) => {
+      'lab.setPersistence': async ({ persistence, acceptsLoss }, { actor }) => {
         const action = { kind: 'lab.setPersistence', by: actor, persistence } as const;
-        await withTimeline(listener, action, () => lab.setPersistence(persistence, actor));
+        await withTimeline(listener, action, () => lab.setPersistence(persistence, actor, acceptsLoss));
+      },
+      'lab.memoryLoss': async ({ stops, written = [] }) => describeMemoryLoss(await heldStreams(lab), stops, written),
+      'lab.restartLoss': async ({ stops, version }) => {
+        // Finding a version can download it, which a preview should do only if the answer depends on it.
+        const matters = version !== undefined && (await lab.memory.plan(stops)).carried.length > 0;
+        const release = matters ? (await lab.programs.find(version)).version : undefined;
+        return (await lab.memory.plan(stops, release)).loss;
       },
       'lab.ownConfig': () => ownConfig.text,
-      'lab.writeOwnConfig': async ({ text }, { actor }) => ({
+      'lab.writeOwnConfig': async ({ text, acceptsLoss }, { actor }) => ({
         how: await withTimeline(listener, { kind: 'lab.writeOwnConfig', by: actor }, () =>
-          ownConfig.write(text, actor),
+          ownConfig.write(text, actor, acceptsLoss),
         ),
         exposed: await reportExposed(lab.run, lab.status),
       }),
-      'lab.useVersion': async ({ version, node }, { actor }) => {
+      'lab.useVersion': async ({ version, node, acceptsLoss }, { actor }) => {
         if (node !== null) requireKnown(lab, node);
-        return { release: await versions.use(version, node, actor) };
+        return { release: await versions.use(version, node, actor, acceptsLoss) };
       },
       'lab.giveVersionsBack': (_, { actor }) => versions.giveBack(actor),
       'lab.productionFiles': ({ target }) => {
@@ -132,6 +142,7 @@ export function serveLab({
         const linesOf = (node: NodeName) => additionsFor(additions, `n${lab.status.allNodes.indexOf(node) + 1}`);
         return { files: productionFiles({ ...shape, additions: linesOf }, target) };
       },
+      'lab.hasServer': (server) => isLabServer(lab, server),
       'lab.lookAgain': () => lab.watch.refresh(),
       'lab.dismissNotice': ({ id }) => {
         lab.status.notices.dismiss(id);

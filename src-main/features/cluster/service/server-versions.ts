@@ -34,10 +34,25 @@ export class ServerVersions {
    * @throws JetlabError `server-program-missing`, `server-version-unsafe`; `server-version-refused` if a node does not
    * start with the version; all nodes are first returned to their former version
    */
-  async use(version: ServerVersion, node: NodeName | null, by: Actor): Promise<string> {
+  async use(
+    version: ServerVersion,
+    node: NodeName | null,
+    by: Actor,
+    acceptsLoss: boolean | undefined,
+  ): Promise<string> {
+    const { memory, status } = this.#lab;
+    const release = await this.#find(node === null ? status.allNodes : [node], version);
+    const stops = node === null ? 'in-turn' : { node };
+    await memory.across({ stops, acceptsLoss, version: release }, () => this.#change({ version, release, node }, by));
+    return release;
+  }
+
+  async #change(
+    { version, release, node }: { version: ServerVersion; release: string; node: NodeName | null },
+    by: Actor,
+  ): Promise<void> {
     const { programs, status } = this.#lab;
     const nodes = node === null ? status.allNodes : [node];
-    const release = await this.#find(nodes, version);
     if (nodes.some((node) => 'pid' in status.state(node))) {
       const recipe: FaultRecipe =
         node === null
@@ -54,7 +69,6 @@ export class ServerVersions {
     }
     programs.choose(node, version);
     this.#notify();
-    return release;
   }
 
   /** Overrides the version for the next start of these nodes, until the lab stops. Returns the exact release. */

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { comingTime, integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss } from '#cli/confirm-loss.ts';
+import { requireLossConfirmed } from '#cli/confirm-loss.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
@@ -203,7 +203,7 @@ async function update(
   return lab.host.call('consumer.update', { ...input, keepsMessages });
 }
 
-/** Asks the user to confirm a new or shorter `inactive_threshold`, because it lets the server delete the consumer. */
+/** Refuses a new or shorter `inactive_threshold` without `--confirm`, because it lets the server delete the consumer. */
 async function confirmExpiry(
   lab: Lab,
   cli: Cli,
@@ -217,7 +217,7 @@ async function confirmExpiry(
   // At this point `--confirm` is missing or names another consumer. Treat both cases as a missing confirmation instead
   // of reporting a wrong name, because a script may pass the same `--confirm` while it applies the files of many
   // consumers.
-  await confirmLoss(cli, { name, effect }, undefined);
+  requireLossConfirmed(cli, { name, effect }, undefined);
 }
 
 async function apply(

@@ -37,7 +37,10 @@ export function experimentCommand(experiment: Command, cli: () => Cli): void {
     .command('run <file>')
     .description('run an experiment from the list or from a YAML file; the exit code is the verdict')
     .option('--seed <n>', 'change the times at which the faults start', integer(0, 0xffff_ffff))
-    .option('--confirm <name>', 'repeat the name of the experiment, if it deletes stored data')
+    .option(
+      '--confirm <name>',
+      'repeat the name of the experiment, if it deletes stored data; or write stop, if it can empty a stream in memory',
+    )
     .action((file: string, options: RunOptions) => withOwnedWork(cli(), (lab) => run(lab, cli(), file, options)));
 
   experiment
@@ -72,6 +75,7 @@ const CODES: Record<VerdictWord, number> = {
 async function run(lab: Lab, cli: Cli, file: string, options: RunOptions): Promise<void> {
   const text = await experimentText(lab, file);
   for (const warning of warningsOf(text)) cli.out.remark(warning);
+  await lab.host.call('experiment.checkStart', { text, ...options });
   await confirmExperiment(lab, cli, { text, ...options }, []);
   const interrupted = cli.interrupt.requested();
   const { runId } = await lab.host.call('experiment.start', { text, ...options });

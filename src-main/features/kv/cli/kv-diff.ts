@@ -1,6 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
+import { confirmDeletion, requireLossConfirmed, lossOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import type { Style } from '#cli/format/style.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
@@ -39,7 +39,7 @@ export function addKvDiffCommand(kv: Command, cli: () => Cli): void {
       [],
     )
     .option('--take-all', 'take every difference; keys that are only in BUCKET are deleted')
-    .option(...confirmOption('bucket'))
+    .option(...lossOption('bucket'))
     .action(async (bucket: string, file: string | undefined, options: DiffOptions) => {
       if ((file === undefined) === (options.bucket === undefined)) {
         return diff.error('error: name one file, or another bucket with --bucket');
@@ -55,7 +55,9 @@ export function addKvDiffCommand(kv: Command, cli: () => Cli): void {
           return;
         }
         const effect = describeTakeLoss(bucket, found, take);
-        if (effect !== null) await confirmLoss(cli(), { name: bucket, effect }, options.confirm);
+        // Only --take names the keys that it deletes.
+        const confirm = take === 'all' ? requireLossConfirmed : confirmDeletion;
+        if (effect !== null) await confirm(cli(), { name: bucket, effect }, options.confirm);
         const { job } = await lab.host.call('kv.take', { comparison: found.comparison, take });
         const done = await Promise.race([jobOver(lab.host, job), lab.lost]);
         cli().out.answer(done, (style) => jobLines(done, style));

@@ -1,6 +1,6 @@
 import { Option, type Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
+import { requireLossConfirmed, lossOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
 import { readSavedFile } from '#cli/text-file.ts';
@@ -41,7 +41,7 @@ export function addKvImportCommand(kv: Command, cli: () => Cli): void {
     .option('--profile <name>', 'the profile to import from a Spring file with several; default for none')
     .option('--dry-run', 'show the keys and values, but write nothing')
     .option('--strict', 'end with 10 if Jetlab has a remark on how it read the file')
-    .option(...confirmOption('bucket'))
+    .option(...lossOption('bucket'))
     .action((bucket: string, file: string, options: ImportOptions) =>
       withLab(cli(), (lab) => importFile(lab, cli(), bucket, file, options)),
     );
@@ -65,7 +65,7 @@ async function importFile(lab: Lab, cli: Cli, bucket: string, file: string, opti
     return;
   }
   for (const remark of plan.remarks) cli.out.remark(remark);
-  if (plan.loss !== undefined) await confirmLoss(cli, { name: bucket, effect: plan.loss }, options.confirm);
+  if (plan.loss !== undefined) requireLossConfirmed(cli, { name: bucket, effect: plan.loss }, options.confirm);
   const { job } = await lab.host.call('kv.import', { upload });
   const done = await Promise.race([jobOver(lab.host, job), lab.lost]);
   cli.out.answer({ ...done, remarks: plan.remarks }, (style) => [...jobLines(done, style), ...nameLines(plan)]);

@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import { integer, parsedBy } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
+import { confirmDeletion, confirmOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { followUntil, problemHandler } from '#cli/follow-until.ts';
 import { refreshLists, valueOf, withLab, type Lab } from '#cli/lab.ts';
@@ -130,7 +130,8 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
         // Ignore the error if the bucket does not respond. The deletion then fails with that error anyway.
         const stream = await lab.host.call('stream.get', { name: kvStreamName(bucket) }).catch(() => null);
         const effect = `${bucket} keeps no history, so this deletes the value of ${key}.`;
-        if (stream?.config.max_msgs_per_subject === 1) await confirmLoss(cli(), { name: key, effect }, options.confirm);
+        if (stream?.config.max_msgs_per_subject === 1)
+          await confirmDeletion(cli(), { name: key, effect }, options.confirm);
         const { revision } = await lab.host.call('kv.delete', { bucket, key, expect: expectOf(options) });
         cli().out.answer(
           { key, revision },
@@ -147,7 +148,7 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
       withLab(cli(), async (lab) => {
         const { revisions } = await lab.host.call('kv.history', { bucket, key, from: 'leader' });
         const effect = `This deletes the key ${key} of ${bucket} with ${formatCountOf(revisions.length, 'revision')}.`;
-        if (revisions.length > 0) await confirmLoss(cli(), { name: key, effect }, options.confirm);
+        if (revisions.length > 0) await confirmDeletion(cli(), { name: key, effect }, options.confirm);
         const purged = await lab.host.call('kv.purge', { bucket, key, expect: expectOf(options) });
         cli().out.answer(
           { key, ...purged },

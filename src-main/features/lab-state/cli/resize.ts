@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
 import { commandError } from '#domain/command-errors.ts';
@@ -25,10 +25,10 @@ export function resizeCommand(command: Command, cli: () => Cli): void {
     .action(async (wanted: string, { confirm }: { confirm?: string }) => {
       const size = await readShape(wanted);
       return withLab(cli(), async (lab) => {
-        const { ports: before, nodes, sites } = await valueOf(lab, 'lab.snapshot', null);
-        const isSame = sites === undefined && size === nodes.length;
-        if (!isSame) await confirmStop(lab, cli(), { cause: 'This stops the lab', stops: 'move' }, confirm);
-        const done = await lab.host.call('lab.resize', { size });
+        const { ports: before } = await valueOf(lab, 'lab.snapshot', null);
+        const done = await restarting(cli(), confirm, (acceptsLoss) =>
+          lab.host.call('lab.resize', { size, acceptsLoss }),
+        );
         const { ports } = await valueOf(lab, 'lab.snapshot', null);
         cli().out.answer(done, () => [
           `The lab has ${formatShape(size)} now.`,

@@ -1,15 +1,14 @@
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmOption } from '#cli/confirm-loss.ts';
-import { confirmStop } from '#cli/confirm-stop.ts';
+import { lossOption } from '#cli/confirm-loss.ts';
+import { restarting } from '#cli/confirm-stop.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
+import type { InputOf } from '#features/contracts.ts';
 import { describeKept } from '../model/contents.ts';
 import { labStateError } from '../model/errors.ts';
 import type { LabState, ReadyMadeState } from '../model/lab-state.ts';
 import { stateLines } from './format.ts';
-
-const NOT_SAVED = 'The saved state does not have their messages.';
 
 interface Replacing {
   keep: boolean;
@@ -32,16 +31,12 @@ export function stateCommand(states: Command, cli: () => Cli): void {
     .command('save <name>')
     .description('save the state of the lab; the lab stops for some seconds')
     .option('--note <text>', 'a note for the list', '')
-    .option(...confirmOption('state'))
+    .option(...lossOption('state'))
     .action((name: string, options: { note: string; confirm?: string }) =>
       withLab(cli(), async (lab) => {
-        await confirmStop(
-          lab,
-          cli(),
-          { name, cause: 'Saving stops the lab', stops: 'all', note: NOT_SAVED },
-          options.confirm,
-        );
-        const saved = await lab.host.call('labState.save', { name, note: options.note });
+        const save = (acceptsLoss: boolean) =>
+          lab.host.call('labState.save', { name, note: options.note, acceptsLoss });
+        const saved = await restarting(cli(), options.confirm, save, name);
         cli().out.answer(saved, () => `Saved “${saved.state.name}” in ${seconds(saved.tookMs)}.`);
       }),
     );
@@ -50,13 +45,16 @@ export function stateCommand(states: Command, cli: () => Cli): void {
     .command('restore <state>')
     .description('restore a saved state by its name or id; it replaces the present data')
     .option('--no-keep', 'do not save the present data first; you lose it')
-    .option('--confirm <name>', 'repeat the name of the state; --no-keep needs it, and a terminal then does not ask')
+    .option(
+      '--confirm <name>',
+      'repeat the name of the state; --no-keep needs it, and so does a loss of data in memory',
+    )
     .action((wanted: string, options: Replacing) =>
       withLab(cli(), async (lab) => {
         const state = await savedState(lab, wanted);
-        await confirmReplacing(lab, cli(), state.name, options);
-        const input = { id: state.id, keepsBefore: options.keep, confirm: options.confirm ?? '' };
-        const done = await lab.host.call('labState.restore', input);
+        const done = await replacing(cli(), state.name, options, (input) =>
+          lab.host.call('labState.restore', { id: state.id, ...input }),
+        );
         cli().out.answer(done, (style) =>
           [describeDone(state.name, done), done.loginChange === null ? [] : style.late(done.loginChange)].flat(),
         );
@@ -67,14 +65,17 @@ export function stateCommand(states: Command, cli: () => Cli): void {
     .command('begin <state>')
     .description('fill the lab with a ready-made state by its title or id; it replaces the present data')
     .option('--no-keep', 'do not save the present data first; you lose it')
-    .option('--confirm <title>', 'repeat the title of the state; --no-keep needs it, and a terminal then does not ask')
+    .option(
+      '--confirm <title>',
+      'repeat the title of the state; --no-keep needs it, and so does a loss of data in memory',
+    )
     .action((wanted: string, options: Replacing) =>
       withLab(cli(), async (lab) => {
         const { readyMade } = await listed(lab);
         const state = chosen(readyMade, wanted, ({ title }) => title);
-        await confirmReplacing(lab, cli(), state.title, options);
-        const input = { id: state.id, keepsBefore: options.keep, confirm: options.confirm ?? '' };
-        const done = await lab.host.call('labState.make', input);
+        const done = await replacing(cli(), state.title, options, (input) =>
+          lab.host.call('labState.make', { id: state.id, ...input }),
+        );
         cli().out.answer(done, () => describeDone(state.title, done));
       }),
     );
@@ -103,15 +104,20 @@ export function stateCommand(states: Command, cli: () => Cli): void {
     );
 }
 
-/**
- * Asks for confirmation if replacing the lab's data would lose messages of memory streams. Jetlab saves the old data as
- * a state, but a state cannot hold those messages. `--no-keep` always needs `--confirm`.
- */
-async function confirmReplacing(lab: Lab, cli: Cli, name: string, { keep, confirm }: Replacing): Promise<void> {
+/** Runs a command that replaces the lab's data. `--no-keep` always needs `--confirm`. */
+function replacing<T>(
+  cli: Cli,
+  name: string,
+  { keep, confirm }: Replacing,
+  call: (input: Omit<InputOf<'labState.restore'>, 'id'>) => Promise<T>,
+): Promise<T> {
   if (!keep && confirm === undefined) throw commandError('confirmation-mismatch', { expected: name, isMissing: true });
-  if (!keep) return;
-  const stop = { name, cause: 'This stops the lab', stops: 'all', note: NOT_SAVED } as const;
-  await confirmStop(lab, cli, stop, confirm === name ? name : undefined);
+  return restarting(
+    cli,
+    confirm,
+    (acceptsLoss) => call({ keepsBefore: keep, confirm: confirm ?? '', acceptsLoss }),
+    name,
+  );
 }
 
 function listed(lab: Lab) {

@@ -1,22 +1,22 @@
-import { formatStreamCounts } from '#features/stream/model/memory-loss.ts';
+import { formatStreamCounts } from '#features/stream/model/stream-counts.ts';
 import type { LabState } from './lab-state.ts';
 
 type Listed = Pick<LabState, 'streams' | 'size'>;
 
 /** Counts the streams and messages that the lab would have after restoring this saved state. */
 export function contentsOf({ streams, size }: Listed): { streams: number; messages: number } {
-  const onDisk = streams.filter(({ inMemory }) => !inMemory);
+  const whole = streams.filter((stream) => !isLost(stream));
   return {
     // After a restart, a single server no longer has its memory streams. A cluster keeps them, without their messages.
-    streams: (size === 1 ? onDisk : streams).length,
-    messages: onDisk.reduce((sum, { messages }) => sum + (messages ?? 0), 0),
+    streams: (size === 1 ? whole : streams).length,
+    messages: whole.reduce((sum, { messages }) => sum + (messages ?? 0), 0),
   };
 }
 
 /** Describes the memory streams whose messages are missing from the saved state; `null` if nothing is missing. */
 export function describeLacks({ streams, size }: Listed): string | null {
   const lost = streams
-    .filter(({ inMemory }) => inMemory)
+    .filter(isLost)
     // States saved by older Jetlab versions have the number of lost messages in `messages`.
     .map(({ name, lostMessages, messages }) => ({ name, messages: lostMessages ?? messages ?? 0 }))
     .filter(({ messages }) => size === 1 || messages > 0);
@@ -32,4 +32,8 @@ export function describeLacks({ streams, size }: Listed): string | null {
 export function describeKept(subject: string, state: LabState): string {
   const lacks = describeLacks(state);
   return `${subject} is saved as “${state.name}”${lacks === null ? '' : `, ${lacks}`}.`;
+}
+
+function isLost({ inMemory, hasBackup }: Listed['streams'][number]): boolean {
+  return inMemory && !hasBackup;
 }

@@ -30,9 +30,9 @@ const catalogue = {
     message: `The work on “${d.name}” was cancelled.`,
     help: 'The lab is as it was before.',
   }),
-  'lab-state-not-restored': (d: { name: string; reason: string; hasMemory?: boolean }) => ({
+  'lab-state-not-restored': (d: { name: string; reason: string }) => ({
     message: `Jetlab could not restore “${d.name}”: ${d.reason}`,
-    help: `The lab has its earlier data again${d.hasMemory ? '' : ', but streams in memory can be empty after its restart'}. If a node did not start, read its log.`,
+    help: 'The lab has its earlier data again. If a node did not start, read its log.',
   }),
 };
 

@@ -13,9 +13,10 @@ const StateStream = z.object({
   replicas: z.number().int().nullable(),
   messages: z.number().nullable(),
   consumers: z.number().int().nullable(),
-  /** Whether the stream uses memory storage, so that stopping the lab deletes it. */
   inMemory: z.boolean(),
-  /** For a memory stream: the number of messages that it had. The saved state does not contain them. */
+  /** For a stream in memory: whether the saved state has a backup of it. */
+  hasBackup: z.boolean().optional(),
+  /** For a stream in memory without a backup: the number of messages that it had. */
   lostMessages: z.number().optional(),
 });
 

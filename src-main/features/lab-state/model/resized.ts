@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { describeLostPositions } from '#features/stream/model/source-position.ts';
 import { describeKept } from './contents.ts';
 import { LabState } from './lab-state.ts';
 
@@ -17,8 +16,8 @@ export const Resized = z.object({
    */
   left: z.array(z.string()),
   /**
-   * The memory streams that were on an edge site that the new lab does not have. A saved state cannot hold memory
-   * streams, so they are deleted.
+   * The memory streams that were on an edge site that the new lab does not have, and whose server could not back them
+   * up. They are deleted.
    */
   lost: z.array(z.string()).optional(),
   /**
@@ -44,7 +43,7 @@ export function describeResized(resized: Resized): string[] {
   return [
     ...kept.map((state) => describeKept('The earlier lab', state)),
     ...emptied.map((stream) => `${stream} is stored in memory, so it moved without its messages.`),
-    ...recopied.map(describeLostPositions),
+    ...recopied.map((stream) => `${stream} was empty, so it copies the messages of its sources again.`),
     ...rewound.map(
       (consumer) =>
         `${consumer} has unacked messages. It may deliver the ones after them again, even if they were acked.`,

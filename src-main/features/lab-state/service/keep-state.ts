@@ -19,7 +19,7 @@ export async function replaceData(
   action: TimelineAction,
   options: Pick<
     Parameters<typeof replaceStores>[1],
-    'name' | 'by' | 'from' | 'after' | 'isEmpty' | 'fill' | 'refill'
+    'name' | 'by' | 'from' | 'after' | 'isEmpty' | 'fill' | 'acceptsLoss'
   > & {
     keeps: boolean;
   },
@@ -29,8 +29,10 @@ export async function replaceData(
   const streams = await listStreams(context, options.by);
   const keepAs = (persistence: Persistence): KeptState | null => {
     const size = sizes[persistence];
-    if (!options.keeps || size.files === 0) return null;
     const isShown = persistence === stores.persistence;
+    // A single server with only streams in memory has no files until they are backed up.
+    const isEmpty = size.files === 0 && !(isShown && streams.length > 0);
+    if (!options.keeps || isEmpty) return null;
     // After a resize, name the saved state after the old shape, which is what users will look for.
     const title = action.kind === 'lab.resize' ? formatShape(context.lab.status.shape) : `Before “${options.name}”`;
     const name = savedStates.freeName(`${title}${isShown ? '' : ' (persistent store)'}`.slice(0, 70));
@@ -68,8 +70,10 @@ export function describeState(
 }
 
 /** The streams of the lab, as a saved state lists them. */
-export function listStreams(context: LabStateContext, by: Actor): Promise<LabState['streams']> {
-  return streamsNow(context.hostFor(by), context.streams(), context.lab.runOrNull !== null);
+export async function listStreams(context: LabStateContext, by: Actor): Promise<LabState['streams']> {
+  const { carried } = await context.lab.memory.plan('all');
+  const backedUp = carried.map(({ label }) => label);
+  return streamsNow(context.hostFor(by), context.streams(), { isRunning: context.lab.runOrNull !== null, backedUp });
 }
 
 /** Throws if `bytes` additional bytes would exceed the size limit for all saved states together. */

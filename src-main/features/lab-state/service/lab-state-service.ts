@@ -78,13 +78,12 @@ export class LabStateService {
     this.served = serve(labStatePart, {
       'labState.list': () => this.#list,
       'labState.work': () => this.#context.work.cell,
-      'labState.save': ({ name, note }, { actor }) => this.#timed(() => saveState(this.#context, name, note, actor)),
+      'labState.save': (input, { actor }) => this.#timed(() => saveState(this.#context, input, actor)),
       'labState.restore': (input, { actor }) =>
         this.#timed(() => reportingLogins(this.#context, () => restoreState(this.#context, input, actor))),
       'labState.make': (input, { actor }) =>
         this.#timed(() => loadReadyMade(this.#context, this.#requireReadyMade(input.id), input, actor)),
-      'lab.resize': ({ size, keepReplicas }, { actor }) =>
-        this.#timed(() => reshapeLab(this.#context, size, actor, keepReplicas)),
+      'lab.resize': (input, { actor }) => this.#timed(() => reshapeLab(this.#context, input, actor)),
       'labState.rename': ({ id, name, note }) => {
         savedStates.requireFreeName(name, id);
         return this.#reported(savedStates.change(id, { name, note }));
@@ -124,11 +123,13 @@ export class LabStateService {
    * Applies new login settings that rename accounts on the servers. Streams belong to an account, so they are backed up
    * and restored under the new names.
    */
-  async changeAccess(next: Pick<LabSettings, 'account' | 'access'>, by: Actor): Promise<{ emptied: string[] }> {
-    return moveStreams(this.#context, { kind: 'access.restart', by }, 'other logins', {
-      ...settingsOf(this.#context),
-      ...next,
-    });
+  async changeAccess(
+    next: Pick<LabSettings, 'account' | 'access'>,
+    by: Actor,
+    acceptsLoss: boolean | undefined,
+  ): Promise<{ emptied: string[] }> {
+    const after = { ...settingsOf(this.#context), ...next };
+    return moveStreams(this.#context, { kind: 'access.restart', by }, { name: 'other logins', after, acceptsLoss });
   }
 
   async #timed<T extends object>(work: () => Promise<T>): Promise<T & { tookMs: number }> {

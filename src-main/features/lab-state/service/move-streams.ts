@@ -1,16 +1,16 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { retry } from '#broker/wait/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import { fittedStream, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
+import { originsFirst } from '#features/stream/model/origins-first.ts';
 import { losesSourcePositions } from '#features/stream/model/source-position.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { createStream } from '#features/stream/service/create-stream.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
+import { keepSourcePositions } from '#features/stream/service/snapshot/keep-source-positions.ts';
 import { newBackupFolder } from '#features/stream/service/snapshot/new-backup-folder.ts';
 import { restoreSnapshot } from '#features/stream/service/snapshot/restore-snapshot.ts';
 import { takeSnapshot } from '#features/stream/service/snapshot/take-snapshot.ts';
@@ -18,17 +18,7 @@ import { takesSnapshot } from '#features/stream/service/snapshot/takes-snapshot.
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
-import { originsFirst } from '../model/origins-first.ts';
-import { keepSourcePositions } from './keep-source-positions.ts';
 import type { WorkTracker } from './work-tracker.ts';
-
-/**
- * How long to retry a restore that fails for lack of storage. After a stream is deleted, the meta leader counts its
- * storage as free only when the server next reports its statistics.
- */
-const FREED_WITHIN_MS = 30_000;
-const lacksRoom = (error: unknown): boolean =>
-  isJetlabError(error) && [10005, 10028].includes(Number(Reflect.get(error.details, 'serverCode')));
 
 /** The JetStream connections of a lab: `account` for all regions, and `edges` with one for each edge site. */
 type Accounts = Pick<LabRun, 'account' | 'edges'>;
@@ -75,7 +65,7 @@ export class StreamMove {
    */
   readonly left: string[] = [];
 
-  /** The memory streams that were on an edge site that the new lab does not have. The saved state lacks them too. */
+  /** The memory streams that were on an edge site that the new lab does not have, and have no backup. */
   readonly lost: string[] = [];
 
   /** The empty streams that will copy the messages of their sources again. */
@@ -165,7 +155,7 @@ export class StreamMove {
         if (!keepReplicas.includes(config.name)) return moved;
         return { ...moved, num_replicas: Math.min(moved.num_replicas ?? 1, config.num_replicas ?? 1) };
       };
-      if (at === undefined) (config.storage === 'memory' ? this.lost : this.left).push(config.name);
+      if (at === undefined) (folder === null ? this.lost : this.left).push(config.name);
       else if (folder === null) {
         await createStream(at, fitted(config), null);
         this.emptied.push(config.name);
@@ -174,31 +164,6 @@ export class StreamMove {
       if (tagsOf(fitted(config)) < tagsOf(config)) this.unplaced.push(config.name);
       this.#work.more(1);
     }
-  }
-
-  /**
-   * After a failed resize, restores the memory streams in the original lab, whose restart has emptied them. Returns
-   * whether all of them had a backup.
-   */
-  async refill({ account, edges }: Accounts): Promise<boolean> {
-    const inMemory = this.#packed.filter(({ config }) => config.storage === 'memory');
-    const backups = inMemory.flatMap(({ edge, config: { name }, folder }) => {
-      const at = edge === null ? account : edges.get(edge);
-      return at === undefined || folder === null ? [] : { at, name, folder };
-    });
-    // Delete the streams before restoring them: after a restart, a cluster has them without messages. A single server
-    // no longer has them, so ignore "not found".
-    for (const { at, name } of backups) {
-      await at.api.deleteStream(name, { request: `the removal of ${name}`, stream: name }).catch((error: unknown) => {
-        if (!isJetlabError(error, 'stream-not-found')) throw error;
-      });
-    }
-    for (const { at, folder } of backups)
-      await retry(() => restoreSnapshot(at, folder, { replication: 'scale-up' }), lacksRoom, {
-        timeoutMs: FREED_WITHIN_MS,
-        everyMs: 1_000,
-      });
-    return backups.length === inMemory.length;
   }
 
   async [Symbol.asyncDispose](): Promise<void> {

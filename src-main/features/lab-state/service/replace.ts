@@ -29,6 +29,7 @@ export interface ReplaceContext {
 interface Replacement {
   name: string;
   by: Actor;
+  acceptsLoss: boolean | undefined;
   /** The folder with the new data for each node. It is moved, not copied. */
   from: string;
   after: LabSettings;
@@ -41,11 +42,6 @@ interface Replacement {
   isEmpty: boolean;
   /** Creates the content of the new lab once it has started. If that fails, the former lab is restored. */
   fill(): Promise<void>;
-  /**
-   * After a rollback, restores the messages of the original lab's memory streams. Resolves with whether all were
-   * restored.
-   */
-  refill?(): Promise<boolean>;
   /** Called as soon as the replacement can no longer be rolled back. */
   onReplaced(): void;
 }
@@ -63,7 +59,7 @@ export async function replaceStores(context: ReplaceContext, options: Replacemen
   const wasRunning = isOn(lab);
   const before = settingsOf(context);
   work.step('stopping');
-  return lab.atRest(options.by, async (life) => {
+  return lab.atRest(options, async (life) => {
     work.pointOfNoReturn();
     work.step('swapping');
     const swap = await planSwap(context, options, before);
@@ -79,11 +75,10 @@ export async function replaceStores(context: ReplaceContext, options: Replacemen
       await life.stop();
       await goBack(context, swap);
       if (wasRunning) await life.start();
-      const hasMemory = (await options.refill?.().catch(() => false)) ?? false;
       const { message, help } = toErrorData(error, 'labState.restore');
       throw labStateError(
         'lab-state-not-restored',
-        { name: options.name, reason: `${message} ${help}`, hasMemory },
+        { name: options.name, reason: `${message} ${help}` },
         { cause: error },
       );
     }

@@ -56,7 +56,7 @@ const REFUSED = new Set<string>(
 export function requireNoMove(lab: LabService, name: string): void {
   if (!lab.clientBlock.isOn || !REFUSED.has(name)) return;
   throw commandError('not-allowed', {
-    reason: 'Jetlab is moving the streams of the lab to new servers',
+    reason: 'Jetlab is moving the streams of the lab to restarted servers',
     wayOut: 'Nothing was changed. Try again when the lab is ready.',
   });
 }

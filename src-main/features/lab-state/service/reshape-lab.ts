@@ -4,13 +4,14 @@ import { untilReplicated } from '#broker/member/index.ts';
 import { LAB_ACCOUNT } from '#domain/access/access.ts';
 import { maxReplicas, nodesOf, formatShape, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { Actor } from '#domain/lab/node.ts';
+import { inAccount } from '#features/cluster/service/in-account.ts';
 import { requireMemory } from '#features/cluster/service/require-memory.ts';
 import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';
 import { removeFolder } from '#features/cluster/service/storage.ts';
+import type { InputOf } from '#features/contracts.ts';
 import type { TimelineAction } from '#features/event/service/with-timeline.ts';
 import type { Resized } from '../model/resized.ts';
 import type { LabStateContext } from './context.ts';
-import { inAccount } from './in-account.ts';
 import { replaceData } from './keep-state.ts';
 import { requireDisk } from './lab-stores.ts';
 import { StreamMove } from './move-streams.ts';
@@ -22,16 +23,13 @@ import { untilLed } from './until-led.ts';
 /** The name of the folder that holds the backups of the streams while they move to a lab of another shape. */
 export const MOVING = 'moving';
 
-/**
- * Gives the lab another number of nodes or other sites, and moves its streams there.
- *
- * @param keepReplicas the streams of the account LAB that must not get more replicas
- */
+type MoveOptions = Omit<InputOf<'lab.resize'>, 'size'>;
+
+/** Gives the lab another number of nodes or other sites, and moves its streams there. */
 export async function reshapeLab(
   context: LabStateContext,
-  shape: LabShape,
+  { size: shape, ...options }: MoveOptions & { size: LabShape },
   by: Actor,
-  keepReplicas: readonly string[] = [],
 ): Promise<Resized> {
   const before = settingsOf(context);
   if (isDeepStrictEqual(shape, before.size)) return { kept: [], emptied: [], left: [], lost: [] };
@@ -39,16 +37,18 @@ export async function reshapeLab(
   requireMemory(then ?? 0, (then ?? 0) - (isOn(context.lab) ? (now ?? 0) : 0));
   const name = formatShape(shape);
   requireIdle(context.hostFor(by), `A lab of ${name}`);
-  return moveStreams(context, { kind: 'lab.resize', by, size: shape }, name, { ...before, size: shape }, keepReplicas);
+  return moveStreams(
+    context,
+    { kind: 'lab.resize', by, size: shape },
+    { ...options, name, after: { ...before, size: shape } },
+  );
 }
 
 /** Restarts the lab with other settings and empty storage, and then restores its streams. */
 export async function moveStreams(
   context: LabStateContext,
   action: TimelineAction,
-  name: string,
-  after: LabSettings,
-  keepReplicas: readonly string[] = [],
+  { name, after, keepReplicas = [], acceptsLoss }: { name: string; after: LabSettings } & MoveOptions,
 ): Promise<Resized> {
   const { lab, savedStates, work } = context;
   const { by } = action;
@@ -71,6 +71,7 @@ export async function moveStreams(
     const replicate = () => untilReplicated({ cluster: lab.run.cluster, shape: () => after.size });
     let unreplicated: string[] = [];
     await lab.start(by);
+    await lab.memory.requireKept({ stops: 'move', acceptsLoss });
     // Clients are blocked, because anything that they publish or ack after a stream's snapshot would be missing in the
     // restored stream.
     const kept = await lab.clientBlock.during(async () => {
@@ -80,6 +81,8 @@ export async function moveStreams(
         by,
         from: savedStates.unfinishedPath('next-size'),
         keeps: true,
+        // The move has its own backups. What the earlier lab loses matters only for its saved state.
+        acceptsLoss: true,
         after: { ...after, current: null },
         isEmpty: true,
         fill: async () => {
@@ -88,19 +91,12 @@ export async function moveStreams(
           // Before the streams in memory, which a restart would empty.
           while (moves.some(({ move }) => move.needsRestart)) {
             await replicate();
-            await restartInTurn(lab, {}, {}, by);
+            await restartInTurn(lab, { change: {}, before: {}, by, acceptsLoss: true }, () => undefined);
             await untilLed(context.hostFor(by), []);
             await unpack('file');
           }
           await unpack('memory');
           unreplicated = await replicate();
-        },
-        refill: async () => {
-          await untilLed(context.hostFor(by), []);
-          const areWhole: boolean[] = [];
-          for (const { account, move } of moves)
-            areWhole.push(await inAccount(lab.run, account, (at) => move.refill(at)));
-          return areWhole.every(Boolean);
         },
       });
     });

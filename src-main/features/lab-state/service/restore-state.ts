@@ -4,6 +4,7 @@ import { DEFAULT_SIZE, maxReplicas, nodesOf } from '#domain/lab/lab-shape.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import { formatLimits } from '#domain/limits/limit-text.ts';
+import type { InputOf } from '#features/contracts.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import type { LabState } from '../model/lab-state.ts';
 import type { LabStateContext } from './context.ts';
@@ -20,7 +21,7 @@ import { untilLed } from './until-led.ts';
 /** Replaces the data and the settings of the lab with those of a saved state. */
 export async function restoreState(
   context: LabStateContext,
-  options: { id: string; keepsBefore: boolean; confirm: string },
+  options: InputOf<'labState.restore'>,
   by: Actor,
 ): Promise<{ kept: LabState[] }> {
   const { savedStates, work } = context;
@@ -29,6 +30,7 @@ export async function restoreState(
   if (!options.keepsBefore) requireConfirmed(options.confirm, name);
   requireIdle(context.hostFor(by), `Restoring “${name}”`);
   return work.run('restore', name, async (signal) => {
+    if (options.keepsBefore) await context.lab.memory.requireKept({ stops: 'all', acceptsLoss: options.acceptsLoss });
     await requireDisk(savedStates.dir, `“${name}”`, state.bytes);
     const from = savedStates.unfinishedPath(`next-${state.id}`);
     work.step('copying', state.bytes);
@@ -53,6 +55,7 @@ export async function restoreState(
         from,
         after,
         keeps: options.keepsBefore,
+        acceptsLoss: options.acceptsLoss || !options.keepsBefore,
         isEmpty: false,
         fill: () => untilLed(context.hostFor(by), namesOf(state.streams)),
       },
@@ -86,7 +89,7 @@ export async function reportingLogins<T extends object>(
 export async function loadReadyMade(
   context: LabStateContext,
   plan: ReadyMade,
-  options: { keepsBefore: boolean; confirm: string },
+  options: InputOf<'labState.make'>,
   by: Actor,
 ): Promise<{ kept: LabState[] }> {
   const { savedStates, work } = context;
@@ -94,6 +97,7 @@ export async function loadReadyMade(
   if (!options.keepsBefore) requireConfirmed(options.confirm, name);
   const host = context.hostFor(by);
   requireIdle(host, `Making “${name}”`);
+  if (options.keepsBefore) await context.lab.memory.requireKept({ stops: 'all', acceptsLoss: options.acceptsLoss });
   return work.run('make', name, () => {
     const { persistence, size, versions, account, access } = settingsOf(context);
     const current = { kind: 'ready-made' as const, id: plan.id, name, since: Date.now() };
@@ -115,6 +119,7 @@ export async function loadReadyMade(
           account: { mappings: [], roles: account?.roles ?? [] },
         },
         keeps: options.keepsBefore,
+        acceptsLoss: options.acceptsLoss || !options.keepsBefore,
         isEmpty: true,
         fill: () => makeState(host, plan.file, work),
       },

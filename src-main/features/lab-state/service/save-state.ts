@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import type { Actor } from '#domain/lab/node.ts';
 import { measureFolder } from '#features/cluster/service/storage.ts';
 import { CURRENT_STATE_KEY } from '#features/cluster/service/store-keys.ts';
+import type { InputOf } from '#features/contracts.ts';
 import type { LabState } from '../model/lab-state.ts';
 import type { LabStateContext } from './context.ts';
 import { copyStore } from './copy-stores.ts';
@@ -15,13 +16,13 @@ import { untilLed } from './until-led.ts';
 /** Saves the data of the lab under a name. The lab is stopped while it is copied. */
 export async function saveState(
   context: LabStateContext,
-  name: string,
-  note: string,
+  { name, note, acceptsLoss }: InputOf<'labState.save'>,
   by: Actor,
 ): Promise<{ state: LabState }> {
   const { lab, savedStates, stores, work } = context;
   savedStates.requireFreeName(name);
   requireIdle(context.hostFor(by), `Saving “${name}”`);
+  await lab.memory.requireKept({ stops: 'all', acceptsLoss });
   return work.run('save', name, async (signal) => {
     const size = await stores.measure(stores.persistence);
     requireBudget(context, `“${name}”`, size.bytes);
@@ -32,7 +33,7 @@ export async function saveState(
     const end = context.listener.onAction({ kind: 'labState.save', by, name });
     work.step('stopping');
     return lab
-      .atRest(by, async (life) => {
+      .atRest({ by, acceptsLoss }, async (life) => {
         try {
           signal.throwIfAborted();
           const state = await copyOut(context, kept, signal);

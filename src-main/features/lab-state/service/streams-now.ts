@@ -16,7 +16,7 @@ const MAX_ASKED = 60;
 export async function streamsNow(
   host: Host,
   streams: readonly StreamSummary[],
-  isRunning: boolean,
+  { isRunning, backedUp }: { isRunning: boolean; backedUp: readonly string[] },
 ): Promise<LabState['streams']> {
   const listed = streams.slice(0, MAX_STREAMS);
   const isAsked = isRunning && listed.length <= MAX_ASKED;
@@ -24,7 +24,10 @@ export async function streamsNow(
     listed.map(async ({ name, num_replicas: replicas, messages, consumers, storage }) => {
       const asked = isAsked ? await host.call('stream.get', { name }).catch(() => null) : null;
       const { messages: now = messages, consumers: have = consumers } = asked?.state ?? {};
-      const held = storage === 'memory' ? { messages: 0, lostMessages: now } : { messages: now };
+      const inMemory = backedUp.includes(name)
+        ? { messages: now, hasBackup: true }
+        : { messages: 0, lostMessages: now };
+      const held = storage === 'memory' ? inMemory : { messages: now };
       return { name, replicas, ...held, consumers: have, inMemory: storage === 'memory' };
     }),
   );

@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { withSecret } from '#cli/ask-secret.ts';
 import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { chosenConnection } from '#cli/local-connections.ts';
@@ -17,7 +17,7 @@ import {
 } from '#domain/limits/limit-text.ts';
 import type { LabLimits, LimitName, LimitOrigin, Limits } from '#domain/limits/limits.ts';
 import { natsError } from '#domain/nats-errors.ts';
-import { restartsFor, withoutLimits } from '../model/change.ts';
+import { withoutLimits } from '../model/change.ts';
 import { WRITTEN } from '../model/written.ts';
 
 const BY_HAND: LimitOrigin = { from: 'hand' };
@@ -31,9 +31,9 @@ export function limitsCommand(limits: Command, cli: () => Cli): void {
   ): Promise<void> => {
     const { values: present } = await valueOf(lab, 'limits.state', null);
     const values = change(present);
-    if (restartsFor(present, values))
-      await confirmStop(lab, cli(), { cause: 'Another sync_interval restarts each node', stops: 'in-turn' }, confirm);
-    const done = await lab.host.call('limits.write', { values, origin });
+    const done = await restarting(cli(), confirm, (acceptsLoss) =>
+      lab.host.call('limits.write', { values, origin, acceptsLoss }),
+    );
     const state = await valueOf(lab, 'limits.state', null);
     const all = [...remarks, ...done.remarks];
     cli().out.answer({ ...state, how: done.how, remarks: all }, (style) => [

@@ -7,11 +7,11 @@ import type { ConnectionId } from '#domain/connection/connection.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { formatLimits, NO_LIMITS, requireLimits, setLimits, writeLimits } from '#domain/limits/limit-text.ts';
-import type { LabLimits, LimitOrigin, Limits } from '#domain/limits/limits.ts';
+import type { LabLimits, Limits } from '#domain/limits/limits.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';
-import type { OutputOf, ValueOf } from '#features/contracts.ts';
+import type { InputOf, OutputOf, ValueOf } from '#features/contracts.ts';
 import { withTimeline, type ActionListener } from '#features/event/service/with-timeline.ts';
 import type { OpenedTarget } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
@@ -63,7 +63,7 @@ export class LimitsService {
       },
       'limits.conflicts': async ({ values }) =>
         (await this.#conflicts(tightenedLimits(this.#limits.values, values))).map(({ text }) => text),
-      'limits.write': ({ values, origin }, { actor }) => this.#queue.run(() => this.#write(values, origin, actor)),
+      'limits.write': (input, { actor }) => this.#queue.run(() => this.#write(input, actor)),
       'limits.ofConnection': async ({ id, tier }) => {
         const { target, release } = await options.open(id);
         return readLimits(target.run.account, tier).finally(release);
@@ -71,7 +71,10 @@ export class LimitsService {
     });
   }
 
-  async #write(wanted: Limits, origin: LimitOrigin, by: Actor): Promise<OutputOf<'limits.write'>> {
+  async #write(
+    { values: wanted, origin, acceptsLoss }: InputOf<'limits.write'>,
+    by: Actor,
+  ): Promise<OutputOf<'limits.write'>> {
     const { lab, listener, requireIdle } = this.#options;
     const before = this.#limits;
     const next = withValues(before, requireLimits(writeLimits(wanted)), origin);
@@ -82,23 +85,23 @@ export class LimitsService {
       return { how: 'kept', remarks: await this.#mqttRemarks() };
     }
     const restarts = restartsFor(before.values, next.values);
-    if (restarts) requireIdle('Another sync_interval', by);
-    if (changedLimits(before.values, next.values).length === 0) await this.#apply(next, false, by);
+    if (restarts) {
+      requireIdle('Another sync_interval', by);
+      await lab.memory.requireKept({ stops: 'in-turn', acceptsLoss });
+    }
+    if (changedLimits(before.values, next.values).length === 0) await this.#reload(next);
     else
       await withTimeline(listener, { kind: 'limits.write', by }, async () => {
         // Make the servers reload the limits, then check the streams again, because a program can create a stream
         // between the first check and the reload. A new sync_interval needs a restart, so it is applied only after that
         // second check.
-        await this.#apply(
-          { ...next, values: { ...next.values, sync_interval: before.values.sync_interval } },
-          false,
-          by,
-        );
+        await this.#reload({ ...next, values: { ...next.values, sync_interval: before.values.sync_interval } });
         try {
           await this.#requireFit(tightened);
-          if (restarts) await this.#apply(next, true, by);
+          if (restarts) await this.#restart(next, { by, acceptsLoss });
         } catch (error) {
-          await this.#apply(before, false, by);
+          // After `memory-not-restored`, the servers run with the new limits.
+          if (!isJetlabError(error, 'memory-not-restored')) await this.#reload(before);
           throw error;
         }
       });
@@ -111,13 +114,20 @@ export class LimitsService {
     return setup.read('listeners')?.mqtt ? mqttProblems(lab, this.#limits.values) : [];
   }
 
-  async #apply(limits: LabLimits, restarts: boolean, by: Actor): Promise<void> {
+  #restart(limits: LabLimits, restart: { by: Actor; acceptsLoss: boolean | undefined }): Promise<void> {
+    const { lab } = this.#options;
+    const { access } = lab.run.cluster;
+    const change = { change: { access: { ...access, limits } }, before: { access }, ...restart };
+    return restartInTurn(lab, change, () => this.#keep(limits));
+  }
+
+  async #reload(limits: LabLimits): Promise<void> {
     const { lab } = this.#options;
     const { cluster, account, edges } = lab.run;
     const change = { access: { ...cluster.access, limits } };
     const changed = changedLimits(this.#limits.values, limits.values);
     if (changed.length === 0) await cluster.rewrite(change);
-    else await (restarts ? restartInTurn(lab, change, { access: cluster.access }, by) : reloadConfig(lab, change));
+    else await reloadConfig(lab, change);
     this.#keep(limits);
     if (changed.includes('max_payload'))
       await Promise.all([account, ...edges.values()].map((session) => session.refreshMessageLimits()));

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, type Command } from 'commander';
 import '#domain/problem-texts.ts';
 import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import {
   ALL_ADDRESSES,
@@ -11,7 +11,7 @@ import {
   Origin,
   type Listeners,
 } from '#domain/lab/listeners.ts';
-import { ListenerName, needsRestart } from '../model/state.ts';
+import { ListenerName } from '../model/state.ts';
 import { listenerLines, listenersLines } from './format.ts';
 
 interface Options {
@@ -77,9 +77,9 @@ export function listenersCommand(listeners: Command, cli: () => Cli): void {
     return withLab(cli(), async (lab) => {
       const before: Listeners = await valueOf(lab, 'listener.state', null);
       const change: Partial<Listeners> = { [name]: wanted(before[name]) };
-      if (needsRestart(before, { ...before, ...change }))
-        await confirmStop(lab, cli(), { cause: 'Each node restarts', stops: 'in-turn' }, confirm);
-      const done = await lab.host.call('listener.write', change);
+      const done = await restarting(cli(), confirm, (acceptsLoss) =>
+        lab.host.call('listener.write', { ...change, acceptsLoss }),
+      );
       const { [name]: problems } = await lab.host.call('listener.problems', null);
       cli().out.answer({ ...done, problems }, (style) => [
         ...listenerLines(done.state, name, problems, style),

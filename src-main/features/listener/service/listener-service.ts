@@ -22,7 +22,7 @@ import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';
 import type { LoginHelp } from '#features/codegen/model/login/login-help.ts';
-import type { OutputOf } from '#features/contracts.ts';
+import type { InputOf, OutputOf } from '#features/contracts.ts';
 import { withTimeline } from '#features/event/service/with-timeline.ts';
 import { mqttProblems } from '#features/limits/service/mqtt-problems.ts';
 import { Cell } from '#platform/rpc/cell.ts';
@@ -90,10 +90,7 @@ export class ListenerService {
     });
   }
 
-  async #write(
-    change: { [K in ListenerName]?: Listeners[K] | undefined },
-    by: Actor,
-  ): Promise<OutputOf<'listener.write'>> {
+  async #write({ acceptsLoss, ...change }: InputOf<'listener.write'>, by: Actor): Promise<OutputOf<'listener.write'>> {
     const { lab, setup, timeline } = this.#options;
     const before = this.#stored;
     const { websocket = before.websocket, mqtt = before.mqtt, network = before.network } = change;
@@ -112,15 +109,18 @@ export class ListenerService {
       .filter((name) => name in change)
       .map((name) => `${LISTENER_TITLES[name]}: ${describeListener(next, name)}`);
     await withTimeline(timeline, { kind: 'listener.write', by, changes }, async () => {
-      if (run !== null) {
-        const { listeners: running } = run.cluster;
-        const listeners = { ...next, network: change.network === undefined ? running.network : network };
-        if (restarts) await restartInTurn(lab, { listeners }, { listeners: running }, by);
-        else await reloadConfig(lab, { listeners });
-      }
-      setup.write('listeners', next);
+      const keep = (): void => {
+        setup.write('listeners', next);
+        this.#changed();
+      };
+      if (run === null) return keep();
+      const { listeners: running } = run.cluster;
+      const listeners = { ...next, network: change.network === undefined ? running.network : network };
+      if (restarts)
+        return restartInTurn(lab, { change: { listeners }, before: { listeners: running }, by, acceptsLoss }, keep);
+      await reloadConfig(lab, { listeners });
+      keep();
     });
-    this.#changed();
     return { how: run === null ? 'kept' : restarts ? 'restarted' : 'reloaded', state: this.#state.value };
   }
 

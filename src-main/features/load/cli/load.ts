@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
 import { integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
+import { requireLossConfirmed, lossOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, waitFor, withOwnedWork, type Lab } from '#cli/lab.ts';
 import type { LoadPlan, LoadStatus } from '#domain/lab/load.ts';
@@ -34,7 +34,7 @@ export function loadCommand(command: Command, cli: () => Cli): void {
     )
     .option('--node <node>', 'the first node to connect to')
     .option('--for <duration>', 'how long to publish, such as 30s (default: until Ctrl C)', millis)
-    .option(...confirmOption('stream'))
+    .option(...lossOption('stream'))
     .action((stream: string, options: LoadOptions) =>
       withOwnedWork(cli(), (lab) => runLoad(lab, cli(), stream, options)),
     );
@@ -42,13 +42,12 @@ export function loadCommand(command: Command, cli: () => Cli): void {
 
 async function runLoad(lab: Lab, cli: Cli, stream: string, options: LoadOptions): Promise<void> {
   const plan = await planOf(lab, stream, options);
-  // Estimate how many messages the load will publish, to warn if a stream would delete stored messages to make room.
+  // Estimate how many messages the load will publish, to refuse it if a stream would delete stored messages to make room.
   // Add a second, because the load runs a moment longer than --for. Without --for, the number is unlimited.
   const count = options.for === undefined ? Number.MAX_SAFE_INTEGER : plan.rate * (options.for / 1_000 + 1);
   const effect = (await limitLosses(lab, cli, plan.subjects, { count, bytes: count * plan.size })).join(' ');
-  if (effect !== '') await confirmLoss(cli, { name: stream, effect }, options.confirm);
+  if (effect !== '') requireLossConfirmed(cli, { name: stream, effect }, options.confirm);
   if (options.for === undefined) cli.interrupt.endWithReader();
-  // Take over Ctrl C only after the confirmation prompt, so that Ctrl C at the prompt still exits the command.
   const interrupted = cli.interrupt.requested();
   const { runId } = await lab.host.call('load.start', plan);
   const stopTelling = print(lab, cli, runId);

@@ -1,7 +1,7 @@
 import { Option, type Command } from 'commander';
 import { header, integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss } from '#cli/confirm-loss.ts';
+import { confirmDeletion, requireLossConfirmed } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { readBytes } from '#cli/text-file.ts';
@@ -97,10 +97,7 @@ export function publishCommand(command: Command, cli: () => Cli): void {
       integer(1, 50_000),
     );
   for (const option of Object.values(streamOptions())) command.addOption(option.conflicts(['core', 'request']));
-  command.option(
-    '--confirm <subject>',
-    'repeat the subject, so that a terminal does not ask before stored messages are deleted',
-  );
+  command.option('--confirm <subject>', 'repeat the subject, to go on although stored messages would be deleted');
   command.action((subject: string, body: string | undefined, options: Options) =>
     withOwnedWork(cli(), async (lab) => {
       if (body !== undefined && options.file !== undefined)
@@ -116,12 +113,14 @@ export function publishCommand(command: Command, cli: () => Cli): void {
       const rollup: [string, string][] = options.rollup ? [['Nats-Rollup', options.rollup]] : [];
       const { count = null, rate = null } = options;
       const isOne = count === null && rate === null;
-      const losses = await rollupLosses(lab, cli(), subject, [...rollup, ...draft.headers]);
+      const rolledUp = await rollupLosses(lab, cli(), subject, [...rollup, ...draft.headers]);
       if (!isOne) {
         const max = count ?? Number.MAX_SAFE_INTEGER;
-        losses.push(...(await limitLosses(lab, cli(), [subject], { count: max, bytes: max * bytes.length })));
+        const effect = (await limitLosses(lab, cli(), [subject], { count: max, bytes: max * bytes.length })).join(' ');
+        if (effect !== '') requireLossConfirmed(cli(), { name: subject, effect }, options.confirm);
       }
-      if (losses.length > 0) await confirmLoss(cli(), { name: subject, effect: losses.join(' ') }, options.confirm);
+      if (rolledUp.length > 0)
+        await confirmDeletion(cli(), { name: subject, effect: rolledUp.join(' ') }, options.confirm);
       const sent = options.all
         ? gather(lab, cli(), draft)
         : isOne

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 import { unreadable } from '#broker/files/index.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
+import { confirmDeletion, confirmOption } from '#cli/confirm-loss.ts';
 import { problemHandler, followUntil } from '#cli/follow-until.ts';
 import { refreshLists, valueOf, waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
@@ -102,7 +102,7 @@ export function objectCommand(objects: Command, cli: () => Cli): void {
     .action((bucket: string, name: string, { confirm }: { confirm?: string }) =>
       withLab(cli(), async (lab) => {
         const { revision } = await lab.host.call('object.get', { bucket, name });
-        await confirmLoss(cli(), { name, effect: `This deletes the object ${name} of ${bucket}.` }, confirm);
+        await confirmDeletion(cli(), { name, effect: `This deletes the object ${name} of ${bucket}.` }, confirm);
         const removed = await lab.host.call('object.remove', { bucket, name, revision });
         await lab.host.call('object.purgeRemoved', { id: removed.id });
         cli().out.answer({ bucket, name }, () => `Deleted ${name} from ${bucket}.`);

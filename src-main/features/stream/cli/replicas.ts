@@ -1,13 +1,11 @@
 import { integer } from '#cli/arguments.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import { serverCount } from '#domain/lab/topology.ts';
-
-const USUAL = 3;
+import { USUAL_REPLICAS, usualReplicasOf } from '#domain/lab/topology.ts';
 
 /** The `--replicas` option of the commands that create a bucket or a stream. */
 export const REPLICAS = [
   '--replicas <n>',
-  `how many nodes store it (default: ${USUAL}, or all if there are fewer)`,
+  `how many nodes store it (default: ${USUAL_REPLICAS}, or all if there are fewer)`,
   integer(1, 5),
 ] as const;
 
@@ -17,5 +15,5 @@ export async function usualReplicas(lab: Lab): Promise<number> {
   // Count the nodes only in the lab. On remote servers, counting needs the list of all streams, which the login may not
   // be allowed to read.
   const snapshot = target.kind === 'lab' ? await valueOf(lab, 'lab.snapshot', null) : { nodes: [] };
-  return Math.min(USUAL, serverCount(target, snapshot));
+  return usualReplicasOf(target, snapshot);
 }

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
+import { confirmDeletion, confirmOption } from '#cli/confirm-loss.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
@@ -41,5 +41,5 @@ async function confirmReplacement(lab: Lab, cli: Cli, id: string, confirm: strin
   const now = await lab.host.call('stream.get', { name }).catch(() => null);
   if (now === null || now.state.messages === 0) return;
   const effect = `${name} has ${formatCountOf(now.state.messages, 'message')}. This deletes those that came after the snapshot.`;
-  await confirmLoss(cli, { name, effect }, confirm);
+  await confirmDeletion(cli, { name, effect }, confirm);
 }

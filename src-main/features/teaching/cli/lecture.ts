@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, confirmFaults } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { OutputFile } from '#cli/output-file.ts';
@@ -40,19 +40,21 @@ export function lectureCommand(lecture: Command, cli: () => Cli): void {
     .description('play every scene as fast as the lab allows, and say how long each takes on this machine')
     .option('--scene <id>', 'only this scene')
     .option('--rounds <n>', 'how often to play it', '1')
-    .action((id: string, { scene = null, rounds }: { scene?: string | null; rounds: string }) =>
-      withLab(cli(), async (lab) => {
-        const stops = (await valueOf(lab, 'lecture.list', null)).find((item) => item.id === id)?.stops;
-        if (stops) await confirmStop(lab, cli(), { cause: stopsReplicas('lecture'), stops }, undefined);
-        if (!cli().out.isJson)
-          cli().out.remark('Playing the scenes. The result comes at the end, which can take minutes.');
-        const trial = await Promise.race([
-          lab.host.call('lecture.try', { id, scene, rounds: Number(rounds) }),
-          lab.lost,
-        ]);
-        cli().out.answer(trial, (style) => trialLines(trial, style));
-        if (trial.scenes.some(({ failure }) => failure !== null)) process.exitCode = EXIT.fail;
-      }),
+    .option(...CONFIRM_STOP)
+    .action(
+      (id: string, { scene = null, rounds, confirm }: { scene?: string | null; rounds: string; confirm?: string }) =>
+        withLab(cli(), async (lab) => {
+          const stops = (await valueOf(lab, 'lecture.list', null)).find((item) => item.id === id)?.stops;
+          if (stops) await confirmFaults(lab, cli(), { cause: stopsReplicas('lecture'), stops }, confirm);
+          if (!cli().out.isJson)
+            cli().out.remark('Playing the scenes. The result comes at the end, which can take minutes.');
+          const trial = await Promise.race([
+            lab.host.call('lecture.try', { id, scene, rounds: Number(rounds) }),
+            lab.lost,
+          ]);
+          cli().out.answer(trial, (style) => trialLines(trial, style));
+          if (trial.scenes.some(({ failure }) => failure !== null)) process.exitCode = EXIT.fail;
+        }),
     );
 
   lecture

@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmStop } from '#cli/confirm-stop.ts';
+import { CONFIRM_STOP, confirmFaults } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { OutputFile } from '#cli/output-file.ts';
@@ -41,11 +41,12 @@ export function lessonCommand(lesson: Command, cli: () => Cli): void {
     .command('run <id>')
     .description('run a whole lesson: do every step, check every condition, and restore the lab')
     .requiredOption('--auto', 'let Jetlab do all the steps, without questions')
-    .action((id: string) =>
+    .option(...CONFIRM_STOP)
+    .action((id: string, { confirm }: { confirm?: string }) =>
       withLab(cli(), async (lab) => {
         const { out } = cli();
         const stops = (await valueOf(lab, 'lesson.list', null)).find((item) => item.id === id)?.stops;
-        if (stops) await confirmStop(lab, cli(), { cause: stopsReplicas('lesson'), stops }, undefined);
+        if (stops) await confirmFaults(lab, cli(), { cause: stopsReplicas('lesson'), stops }, confirm);
         const driven = await Promise.race([
           driveLesson(lab.host, id, (step) => {
             if (!out.isJson) out.lines(stepLines(step, out.style));

@@ -3,6 +3,7 @@ import { z } from 'zod';
 import { millis } from '#cli/arguments.ts';
 import { cancelAtEndOfInput } from '#cli/cancel-pipe.ts';
 import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
+import { CONFIRM_STOP, confirmFaults } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { PLAIN } from '#cli/format/style.ts';
 import { facts } from '#cli/format/table.ts';
@@ -19,6 +20,7 @@ import { Allowed, TrySettings } from '#features/program/model/try-settings.ts';
 import { targetError } from '#features/target/model/errors.ts';
 import { readYamlFile } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import { trialJunit } from '../model/format-report.ts';
+import { STOPS_NODE, stopsNodes } from '../model/node-stops.ts';
 import { harmsOf, USUALLY_ALLOWED } from '../model/report.ts';
 import { reportLines } from './format.ts';
 import { programOfProject } from './program-of-project.ts';
@@ -37,6 +39,7 @@ interface TryOptions extends Omit<TrySettings, 'situations' | 'drive' | 'check'>
   showOutput?: boolean;
   junit?: string;
   report?: string;
+  confirm?: string;
 }
 
 const isShort = (id: keyof typeof SITUATIONS) => (SITUATIONS[id] as Situation).isShort === true;
@@ -78,6 +81,7 @@ export function tryCommand(command: Command, cli: () => Cli): void {
     .option('--show-output', 'pass on what the program prints')
     .option('--junit <file>', 'also write the results for a build server')
     .option('--report <file>', 'also write them as one HTML page')
+    .option(...CONFIRM_STOP)
     .addHelpText('after', HELP)
     .action(async (words: string[], options: TryOptions) => {
       if ((words.length === 0) === (options.client === undefined)) {
@@ -89,7 +93,8 @@ export function tryCommand(command: Command, cli: () => Cli): void {
       cancelAtEndOfInput(cli().interrupt);
       const plan = planOf(words, options, cli());
       const progress = new Progress(cli().out, plan.situations.length);
-      const report = await inLab(cli(), plan.command !== null, async (lab) => {
+      const report = await inLab(cli(), plan.command !== null, async (lab, wasRunning) => {
+        if (wasRunning && stopsNodes(plan.situations)) await confirmFaults(lab, cli(), STOPS_NODE, options.confirm);
         const stop = new AbortController();
         void cli()
           .interrupt.requested()
@@ -155,14 +160,14 @@ function settingsOf(project: string | null): TrySettings {
 }
 
 /** Runs `work` in the running lab. If no lab is running and `mayStart` is set, starts one for the trial. */
-async function inLab<T>(cli: Cli, mayStart: boolean, work: (lab: Lab) => Promise<T>): Promise<T> {
+async function inLab<T>(cli: Cli, mayStart: boolean, work: (lab: Lab, wasRunning: boolean) => Promise<T>): Promise<T> {
   if (cli.context !== null)
     throw targetError('lab-only', { what: 'links on which Jetlab can watch and trip a program' });
   const isRunning = await withLab(cli, async () => true).catch((error: unknown) => {
     if (mayStart && isJetlabError(error, 'lab-not-running')) return false;
     throw error;
   });
-  if (isRunning) return withOwnedWork(cli, work);
+  if (isRunning) return withOwnedWork(cli, (lab) => work(lab, true));
   requireNodeForLabs();
   cli.out.remark('No lab is running. Jetlab starts one for this trial.');
   const sink = { write: () => undefined };
@@ -181,7 +186,7 @@ async function inLab<T>(cli: Cli, mayStart: boolean, work: (lab: Lab) => Promise
   ]);
   await upDetached({ ...cli, out }, {});
   try {
-    return await withOwnedWork(cli, work);
+    return await withOwnedWork(cli, (lab) => work(lab, false));
   } finally {
     await shutDown(cli);
   }

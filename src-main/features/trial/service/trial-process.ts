@@ -41,7 +41,8 @@ export class TrialProcess implements Disposable {
     // Pass `--no-drive` and `--no-check`: the window does not show the shell commands of jetlab.yaml, so a click must
     // not run them.
     const args = ['--json', '--workspace', this.#workspace, 'try', `--client=${program}`, '--no-drive', '--no-check'];
-    const child = spawn(process.execPath, [this.#entry, ...args], {
+    // The window has asked about the streams in memory.
+    const child = spawn(process.execPath, [this.#entry, ...args, '--confirm=stop'], {
       windowsHide: true,
       env: { ...env, ELECTRON_RUN_AS_NODE: '1', [CANCEL_BY_INPUT]: '1' },
     });

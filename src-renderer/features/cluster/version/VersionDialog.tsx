@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import type { NodeName } from '#domain/lab/node.ts';
 import { SERVER_LINES } from '#domain/lab/server-version.ts';
-import { MemoryLossNote } from '#renderer/features/lab-state/index.ts';
-import { useCall, useTopic } from '#renderer/host/index.ts';
+import { useRestart } from '#renderer/features/lab-state/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
@@ -23,7 +23,7 @@ const OPTIONS = [
  */
 export function VersionDialog({ node, onClose }: { node: NodeName | null; onClose: () => void }) {
   const lab = useTopic('lab.snapshot', null);
-  const change = useCall('lab.useVersion');
+  const change = useRestart('lab.useVersion');
   const nodes = lab?.nodes ?? [];
   const now = new Set(
     nodes.flatMap((item) => (node === null || item.name === node ? [item.version ?? 'default'] : [])),
@@ -79,9 +79,7 @@ export function VersionDialog({ node, onClose }: { node: NodeName | null; onClos
           Jetlab refuses a version that is too old for what the lab stores.
         </p>
       )}
-      {isRunning && (
-        <MemoryLossNote cause={`This restarts ${node ?? 'each node'}`} stops={node === null ? 'in-turn' : { node }} />
-      )}
+      {change.question}
       {staysMixed && (
         <Note kind="late">
           The other nodes have another version. That is for the time of an upgrade: use new options only after the last

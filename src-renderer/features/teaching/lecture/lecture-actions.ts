@@ -40,7 +40,7 @@ export const startLecture = defineAction<OnLecture>({
   detail: () => 'lecture',
   available: ({ problems }, world) => whyNot(problems, world),
   run: ({ id, scene, stops }, { host, world }) =>
-    confirmNodeStops(world, { what: 'lecture', title: 'Present', stops }, async () => {
+    confirmNodeStops(host, { what: 'lecture', title: 'Present', stops }, async () => {
       if (isLoadActive(world.load)) await host.call('load.stop', null);
       await host.call('lecture.start', { id, scene: scene?.id ?? null });
       usePresenter.getState().present(true);

@@ -45,7 +45,7 @@ export const startLesson = defineAction<OnLesson>({
     return world.lab?.phase === 'ready' || 'All nodes must be up. Start them on the Cluster screen.';
   },
   run: ({ id, from, stops }, { host, world }) =>
-    confirmNodeStops(world, { what: 'lesson', title: 'Start the lesson', stops }, async () => {
+    confirmNodeStops(host, { what: 'lesson', title: 'Start the lesson', stops }, async () => {
       // Stop the load generator, because a lesson cannot start while it is running. The start button has already warned
       // the user of this.
       if (isLoadActive(world.load)) await host.call('load.stop', null);

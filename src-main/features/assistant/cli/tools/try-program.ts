@@ -107,6 +107,7 @@ export const tryProgram = tool({
       payload,
       drive,
       check,
+      confirm: 'stop',
     };
     const flags = Object.entries(options).flatMap(([name, value]) => (value === undefined ? [] : `--${name}=${value}`));
     const printed = await runJetlab(['--workspace', cli.workspaceDir, 'try', ...flags, '--', ...(command ?? [])], {

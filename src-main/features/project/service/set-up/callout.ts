@@ -2,7 +2,7 @@ import { Access } from '#domain/access/access.ts';
 import { formatCallout } from '#domain/access/callout.ts';
 import { valueOfOther } from '../call-other.ts';
 import type { SetUpContext } from './context.ts';
-import { memoryLoss } from './memory-loss.ts';
+import { restartLoss } from './restart-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
@@ -20,12 +20,13 @@ export async function setUpCallout(context: SetUpContext): Promise<void> {
     // A `create` change is made even without the set-up's `apply` option. Use it only if the lab has no streams and no
     // callout yet, because in any other lab a callout service could let new clients in.
     const does = streams.size === 0 && !access.callout ? 'create' : 'update';
+    const { question, acceptsLoss } = await restartLoss(context, 'all');
     const change = plainChange(
       { kind: 'setting', name: 'callout', does, ...project.sourceOf('lab', 'callout') },
-      { fields: [{ field: 'callout', from, to }], ...(await memoryLoss(context, 'all')) },
+      { fields: [{ field: 'callout', from, to }], question },
     );
     const write = async (): Promise<string> => {
-      await host.call('access.write', { ...access, callout });
+      await host.call('access.write', { ...access, callout, acceptsLoss });
       return 'the auth callout';
     };
     if (!(await run.offer(change, write))) return;

@@ -5,8 +5,8 @@ import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
 import { readText } from '../read-file.ts';
 import type { SetUpContext } from './context.ts';
-import { memoryLoss } from './memory-loss.ts';
 import { projectStreams } from './project-streams.ts';
+import { restartLoss } from './restart-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /** Resizes the lab to the nodes and sites that the project asks for. The earlier lab is kept as a saved state. */
@@ -17,11 +17,12 @@ export async function setUpShape(context: SetUpContext): Promise<void> {
   if (isDeepStrictEqual(size, isChanged(shape) ? shape.founded : shape)) return;
   const field = project.lab.shape ? 'shape' : 'nodes';
   const fields = [{ field, from: formatShape(shape), to: formatShape(size) }];
+  const { question, acceptsLoss } = await restartLoss(context, 'move');
   const change = plainChange(
     { kind: 'setting', name: field, does: 'update', ...project.sourceOf('lab', field) },
-    { fields, ...(await memoryLoss(context, 'move')) },
+    { fields, question },
   );
-  const resize = () => host.call('lab.resize', { size, keepReplicas: streamsWithReplicas(context) });
+  const resize = () => host.call('lab.resize', { size, keepReplicas: streamsWithReplicas(context), acceptsLoss });
   await run.offer(change, async () => run.remark(...describeResized(await resize())));
 }
 
@@ -45,12 +46,13 @@ export async function setUpServer(context: SetUpContext): Promise<void> {
   if (!record.items.includes('server')) return;
   const [from, to] = [settings().server, server ?? DEFAULT_VERSIONS.all];
   if (from !== to) {
+    const { question, acceptsLoss } = await restartLoss(context, 'in-turn', to);
     const change = plainChange(
       { kind: 'setting', name: 'server', does: 'update', ...project.sourceOf('lab', 'server') },
-      { fields: [{ field: 'server', from, to }], ...(await memoryLoss(context, 'in-turn')) },
+      { fields: [{ field: 'server', from, to }], question },
     );
-    if (!(await run.offer(change, async () => void (await host.call('lab.useVersion', { version: to, node: null })))))
-      return;
+    const use = async () => void (await host.call('lab.useVersion', { version: to, node: null, acceptsLoss }));
+    if (!(await run.offer(change, use))) return;
   }
   record.setItem('server', server !== undefined);
 }
@@ -74,15 +76,15 @@ export async function setUpConfig(context: SetUpContext): Promise<void> {
       // A `create` change is made even without the set-up's `apply` option. Use it if the lab has no streams and no
       // custom configuration yet: new lines can restart the nodes, but that disturbs nothing in such a lab.
       const does = streams.size === 0 && present.trim() === '' ? 'create' : 'update';
+      const { question, acceptsLoss } = await restartLoss(context, 'in-turn');
       const write = async (): Promise<string> => {
-        const { exposed } = await host.call('lab.writeOwnConfig', { text });
+        const { exposed } = await host.call('lab.writeOwnConfig', { text, acceptsLoss });
         if (exposed !== null) run.remark(exposed);
         return 'the server settings';
       };
-      const loss = await memoryLoss(context, 'in-turn');
       if (
         !(await run.offer(
-          plainChange({ kind: 'setting', name: 'config', does, ...source }, { fields, ...loss }),
+          plainChange({ kind: 'setting', name: 'config', does, ...source }, { fields, question }),
           write,
         ))
       )

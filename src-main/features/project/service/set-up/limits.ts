@@ -3,7 +3,7 @@ import type { LabLimits, Limits } from '#domain/limits/limits.ts';
 import { changedLimits, restartsFor, tightenedLimits } from '#features/limits/model/change.ts';
 import { valueOfOther } from '../call-other.ts';
 import type { SetUpContext } from './context.ts';
-import { memoryLoss } from './memory-loss.ts';
+import { restartLoss } from './restart-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
@@ -21,8 +21,8 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
   const { values: present, origins } = await valueOfOther<LabLimits>(host, 'limits.state', () => true);
   const wanted = requireLimits(project.lab.limits ?? {});
   const source = isDeclared ? project.sourceOf('lab', 'limits') : { file: project.sourceOf().file, line: null };
-  const write = async (values: Limits): Promise<string[]> =>
-    (await host.call('limits.write', { values, origin: { from: 'project' } })).remarks;
+  const write = async (values: Limits, acceptsLoss = false): Promise<string[]> =>
+    (await host.call('limits.write', { values, origin: { from: 'project' }, acceptsLoss })).remarks;
 
   const fields = changedLimits(present, wanted).map((field) => ({
     field,
@@ -38,12 +38,12 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
   // A `create` change is made even without the set-up's `apply` option. Use it if the lab has no streams and no limits
   // yet, because setting limits then disturbs nothing.
   const does = streams.size === 0 && setLimits(present).length === 0 ? 'create' : 'update';
-  const loss = await memoryLoss(context, restartsFor(present, wanted) ? 'in-turn' : null);
-  const change = plainChange({ kind: 'setting', name: 'limits', does, ...source }, { fields, ...loss });
+  const { question, acceptsLoss } = await restartLoss(context, restartsFor(present, wanted) ? 'in-turn' : null);
+  const change = plainChange({ kind: 'setting', name: 'limits', does, ...source }, { fields, question });
   if (!run.admits(change)) return nothingLeft;
 
   const finish = async (): Promise<void> => {
-    run.remark(...(await write(wanted)));
+    run.remark(...(await write(wanted, acceptsLoss)));
     run.done(change, 'the limits');
     record.setItem('limits', isDeclared);
   };
@@ -52,7 +52,7 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
     if ((await host.call('limits.conflicts', { values: wanted })).length === 0) return finish();
     const postponed = setLimits(tightenedLimits(present, wanted)).map((name) => [name, present[name]]);
     const fitting: Limits = { ...wanted, ...Object.fromEntries(postponed) };
-    await write(fitting);
+    await write(fitting, acceptsLoss);
     interim = fitting;
   });
   return async () => {

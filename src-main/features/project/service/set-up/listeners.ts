@@ -8,7 +8,7 @@ import {
 } from '#features/listener/model/state.ts';
 import { listenersOf } from '../../model/lab-listeners.ts';
 import type { SetUpContext } from './context.ts';
-import { memoryLoss } from './memory-loss.ts';
+import { restartLoss } from './restart-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
@@ -35,14 +35,14 @@ async function setUpListener(context: SetUpContext, name: ListenerName): Promise
   // them.
   const letsOthersIn = name === 'network' ? isOpen(next, name) : typeof project.lab[name] === 'object';
   if (letsOthersIn && !access.mayConfigureServers(source.file)) return false;
-  const loss = await memoryLoss(context, needsRestart(before, next) ? 'in-turn' : null);
+  const { question, acceptsLoss } = await restartLoss(context, needsRestart(before, next) ? 'in-turn' : null);
   // A lab without streams counts as new. Its WebSocket origins are only the defaults, so the project's origins replace
   // them without `--apply`.
   const isNew = !isOpen(before, name) || (name === 'websocket' && isOpen(next, name) && context.streams.size === 0);
-  const does = isNew && loss.question === null ? 'create' : 'update';
+  const does = isNew && question === null ? 'create' : 'update';
   const fields = [{ field: name, from: describeListener(before, name), to: describeListener(next, name) }];
-  return run.offer(plainChange({ kind: 'setting', name, does, ...source }, { fields, ...loss }), async () => {
-    await host.call('listener.write', { [name]: wanted[name] });
+  return run.offer(plainChange({ kind: 'setting', name, does, ...source }, { fields, question }), async () => {
+    await host.call('listener.write', { [name]: wanted[name], acceptsLoss });
     if (name === 'network')
       run.remark(next.network ? describeExposure(next.network.address) : 'The lab is now closed to the network.');
     if (name === 'mqtt') for (const problem of (await host.call('listener.problems', null)).mqtt) run.remark(problem);

@@ -6,7 +6,7 @@ import { declaredItems, itemsOf, LOGIN_KINDS, type LoginItem } from '../../model
 import { titleOf, type ProjectChange } from '../../model/set-up.ts';
 import { valueOfOther } from '../call-other.ts';
 import type { SetUpContext } from './context.ts';
-import { memoryLoss } from './memory-loss.ts';
+import { restartLoss } from './restart-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 const OPEN = { mode: 'open', encryption: 'none' } as const;
@@ -34,17 +34,12 @@ export async function setUpLoginMode(context: SetUpContext): Promise<void> {
       does: isNew ? 'create' : 'update',
       ...project.sourceOf('logins'),
     } as const;
+    const { question, acceptsLoss } = await restartLoss(context, stopsForLogins(access, wanted));
     const write = async (): Promise<string> => {
-      await host.call('access.write', { ...access, ...wanted });
+      await host.call('access.write', { ...access, ...wanted, acceptsLoss });
       return 'the login mode';
     };
-    if (
-      !(await run.offer(
-        plainChange(known, { fields, ...(await memoryLoss(context, stopsForLogins(access, wanted))) }),
-        write,
-      ))
-    )
-      return;
+    if (!(await run.offer(plainChange(known, { fields, question }), write))) return;
   }
   record.setItem('logins', project.logins !== undefined);
 }

@@ -62,6 +62,8 @@ export async function setUpTestCluster(
     entries,
     extensions: TARGET_EXTENSIONS,
     extras: cluster.account,
+    // The address is that of the cluster which this process has started.
+    isLabServer: async () => true,
   });
 
   const run = new SetUpRun('missing');

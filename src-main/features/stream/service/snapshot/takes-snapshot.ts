@@ -1,5 +1,5 @@
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { snapshotsMemory } from '../../model/memory-loss.ts';
+import { snapshotsMemory } from '../../model/snapshots-memory.ts';
 import type { StreamDetail } from '../../model/stream.ts';
 
 /** Whether the server that leads the stream can take a snapshot of it. */

@@ -4,6 +4,9 @@ import type { LabState } from '#features/lab-state/model/lab-state.ts';
 import { teachingError } from '../../model/errors.ts';
 import { valueNow } from '../lesson/require-free.ts';
 
+/** A lecture that switches the lab has asked at its start whether streams in memory may be emptied. */
+const ASKED = { acceptsLoss: true };
+
 /**
  * Temporarily switches the lab to the saved state or the number of nodes that a scene of a lecture needs. Meanwhile the
  * user's own lab is kept as a saved state, so that it is not lost if Jetlab is killed.
@@ -41,7 +44,7 @@ export class BorrowedLab {
       else if (this.#state !== null) await this.#giveBack();
       const size = valueNow(this.#host, 'lab.snapshot').nodes.length;
       if (wanted.nodes === null || wanted.nodes === size) return;
-      const { kept } = await this.#host.call('lab.resize', { size: wanted.nodes });
+      const { kept } = await this.#host.call('lab.resize', { size: wanted.nodes, ...ASKED });
       await this.#keep(kept);
     });
   }
@@ -57,8 +60,8 @@ export class BorrowedLab {
     const saved = states.find(({ name }) => name === wanted);
     if (!plan && !saved) throw teachingError('lecture-state-unknown', { name: wanted });
     const { kept } = plan
-      ? await this.#host.call('labState.make', { id: plan.id, keepsBefore, confirm: plan.title })
-      : await this.#host.call('labState.restore', { id: saved!.id, keepsBefore, confirm: wanted });
+      ? await this.#host.call('labState.make', { id: plan.id, keepsBefore, confirm: plan.title, ...ASKED })
+      : await this.#host.call('labState.restore', { id: saved!.id, keepsBefore, confirm: wanted, ...ASKED });
     this.#state = wanted;
     await this.#keep(kept);
   }

@@ -48,7 +48,7 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
   };
   // Do not await the trial, which takes minutes, so that the confirmation dialog closes at once.
   const askAndTry = () =>
-    confirmNodeStops(world, { what: 'lecture', title: 'Try it', stops }, async () => void tryAll());
+    confirmNodeStops(host, { what: 'lecture', title: 'Try it', stops }, async () => void tryAll());
   const download = async () => {
     const { text } = await host.call('lecture.read', { file });
     saveText(file, text);

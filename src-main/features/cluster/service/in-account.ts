@@ -1,7 +1,7 @@
 import { LAB_ACCOUNT } from '#domain/access/access.ts';
-import { untilApiAnswers } from '#features/cluster/service/api-answers.ts';
-import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import { AccountSession } from '#platform/nats/account-session.ts';
+import { untilApiAnswers } from './api-answers.ts';
+import type { LabRun } from './lab-run.ts';
 
 /**
  * Runs a callback with a connection to the given account of the lab. Jetlab keeps a permanent connection only to the

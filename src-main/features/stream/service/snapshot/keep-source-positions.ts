@@ -1,14 +1,8 @@
 import { rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import {
-  encodeRecord,
-  hasRecords,
-  readRecords,
-  RECORDS_MAGIC,
-  storedAt,
-} from '#features/stream/service/snapshot/archive-records.ts';
-import { DATA_FILE } from '#features/stream/service/snapshot/backup-folder.ts';
-import { frameS2, S2Reader } from '#features/stream/service/snapshot/s2-file.ts';
+import { encodeRecord, hasRecords, readRecords, RECORDS_MAGIC, storedAt } from './archive-records.ts';
+import { DATA_FILE } from './backup-folder.ts';
+import { frameS2, S2Reader } from './s2-file.ts';
 
 /**
  * Matches the `Nats-Stream-Source` header of a sourced message. Its fields are the origin stream, sequence, filter,
