@@ -5,3 +5,4 @@ export { certificatesEnd, issueCertificates, makeAuthority, renewed } from './au
 export { ACCESS_FOLDER, fileIn, loginFile, writeAccessFiles } from './files.ts';
 export { accountId, accountName, calloutLogin, ownLogins, userId, userLogin, type OwnLogins } from './logins.ts';
 export { bearerJwt } from './operator.ts';
+export { withNewLogins, withoutLogins } from './renew-logins.ts';

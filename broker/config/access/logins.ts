@@ -7,7 +7,7 @@ import { LAB_PASSWORD, SYSTEM_ACCOUNT, SYSTEM_USER, type LabSecrets } from '../s
 import { ownUser } from './accounts.ts';
 import { calloutPassword } from './callout.ts';
 import { keyOf, seedOf } from './keys.ts';
-import { accountKey, credentialsOf, systemCredentials } from './operator.ts';
+import { accountPublicKey, credentialsOf, systemCredentials } from './operator.ts';
 
 /** Returns the credentials and TLS settings with which a client connects as this user of the lab. */
 export function userLogin(access: LabAccess, account: string, user: string): Login {
@@ -53,7 +53,7 @@ export function calloutLogin(access: LabAccess): Login {
 
 /** The id by which the servers know an account: its name, or its public key in operator mode. */
 export function accountId(access: LabAccess, name: string): string {
-  return access.mode === 'operator' ? accountKey(access, name).getPublicKey() : name;
+  return access.mode === 'operator' ? accountPublicKey(access, name) : name;
 }
 
 /**
@@ -66,8 +66,11 @@ export function userId(access: LabAccess, name: string): string {
 
 /** Returns the account name for an account id that a server reports. An unknown id is returned unchanged. */
 export function accountName(access: LabAccess, id: string): string {
-  const names = [SYSTEM_ACCOUNT, LAB_ACCOUNT, ...access.tenants.map(({ name }) => name), PLAY_ACCOUNT, CALLOUT_ACCOUNT];
-  return names.find((name) => accountId(access, name) === id) ?? id;
+  return accountNames(access).find((name) => accountId(access, name) === id) ?? id;
+}
+
+export function accountNames(access: LabAccess): string[] {
+  return [SYSTEM_ACCOUNT, LAB_ACCOUNT, ...access.tenants.map(({ name }) => name), PLAY_ACCOUNT, CALLOUT_ACCOUNT];
 }
 
 function tlsOf({ encryption, certificates }: LabAccess): Pick<Login, 'tls'> {

@@ -20,6 +20,8 @@ const UNLIMITED = { subs: -1, data: -1, payload: -1 };
  */
 const LIMITS = { ...UNLIMITED, imports: -1, exports: -1, wildcards: true, conn: -1, leaf: -1 };
 
+type AccountClaims = Record<string, unknown> & { signing_keys?: unknown[] };
+
 /**
  * Returns the server configuration for operator mode, with each account as a JWT that the operator has signed.
  *
@@ -28,13 +30,14 @@ const LIMITS = { ...UNLIMITED, imports: -1, exports: -1, wildcards: true, conn: 
 export function operatorMap(extras: AccountExtras, access: LabAccess, limits: Limits): ConfMap {
   const issuers = access.callout ? [calloutIssuer(access)] : [];
   const operator = keyOf(access.root, 'operator', 'jetlab');
-  const signed = (name: string, nats: object): [string, string] => {
-    const key = accountKey(access, name);
-    return [key.getPublicKey(), makeJwt(key, operator, { name, nats: { ...nats, type: 'account', version: 2 } })];
+  const signed = (name: string, nats: AccountClaims): [string, string] => {
+    const [id, signer] = [accountPublicKey(access, name), accountKey(access, name).getPublicKey()];
+    const keys = id === signer ? {} : { signing_keys: [...(nats.signing_keys ?? []), signer] };
+    return [id, makeJwt(id, operator, { name, nats: { ...nats, ...keys, type: 'account', version: 2 } })];
   };
   return {
-    operator: makeJwt(operator, operator, { name: 'jetlab', nats: { type: 'operator', version: 2 } }),
-    system_account: accountKey(access, SYSTEM_ACCOUNT).getPublicKey(),
+    operator: makeJwt(operator.getPublicKey(), operator, { name: 'jetlab', nats: { type: 'operator', version: 2 } }),
+    system_account: accountPublicKey(access, SYSTEM_ACCOUNT),
     resolver: 'MEMORY',
     resolver_preload: Object.fromEntries([
       signed(SYSTEM_ACCOUNT, { limits: LIMITS }),
@@ -54,8 +57,24 @@ export function operatorMap(extras: AccountExtras, access: LabAccess, limits: Li
   };
 }
 
-export function accountKey(access: LabAccess, name: string): KeyPair {
+export function accountPublicKey(access: LabAccess, name: string): string {
+  return new Map(Object.entries(access.accountKeys ?? {})).get(name) ?? accountKey(access, name).getPublicKey();
+}
+
+/** The key that signs for an account. */
+function accountKey(access: LabAccess, name: string): KeyPair {
   return keyOf(access.root, 'account', name);
+}
+
+/** Makes the JWT of a user. It names the account if another key than the account's own signs it. */
+function userJwt(
+  access: LabAccess,
+  { user, account, issuer = accountKey(access, account) }: { user: KeyPair; account: string; issuer?: KeyPair },
+  { nats, ...claims }: Claims,
+): string {
+  const id = accountPublicKey(access, account);
+  const named = issuer.getPublicKey() === id ? {} : { issuer_account: id };
+  return makeJwt(user.getPublicKey(), issuer, { ...claims, nats: { ...nats, ...named, type: 'user', version: 2 } });
 }
 
 /**
@@ -67,12 +86,11 @@ export function accountKey(access: LabAccess, name: string): KeyPair {
 export function credentialsOf(access: LabAccess, account: string, user: string, isFree: boolean) {
   const key = keyOf(access.root, 'user', user);
   const { expires } = loginOf(access, user);
-  const issuer = isFree ? accountKey(access, account) : scopeKey(access, user);
-  const limits = isFree ? UNLIMITED : { issuer_account: accountKey(access, account).getPublicKey() };
-  const jwt = makeJwt(key, issuer, {
+  const signing = { user: key, account, ...(!isFree && { issuer: scopeKey(access, user) }) };
+  const jwt = userJwt(access, signing, {
     name: user,
     ...(expires === null ? {} : { exp: Math.floor(Date.parse(expires) / 1_000) }),
-    nats: { ...limits, type: 'user', version: 2 },
+    nats: isFree ? UNLIMITED : {},
   });
   return { jwt, seed: seedOf(key) };
 }
@@ -82,8 +100,12 @@ export function credentialsOf(access: LabAccess, account: string, user: string, 
  * MQTT client can only send a password, and a web page should not hold a seed.
  */
 export function bearerJwt(access: LabAccess): string {
-  const nats = { ...UNLIMITED, bearer_token: true, type: 'user', version: 2 };
-  return makeJwt(keyOf(access.root, 'user', LAB_USER), accountKey(access, LAB_ACCOUNT), { name: LAB_USER, nats });
+  const nats = { ...UNLIMITED, bearer_token: true };
+  return userJwt(
+    access,
+    { user: keyOf(access.root, 'user', LAB_USER), account: LAB_ACCOUNT },
+    { name: LAB_USER, nats },
+  );
 }
 
 export function systemCredentials(access: LabAccess) {
@@ -97,15 +119,18 @@ export function systemCredentials(access: LabAccess) {
 export function sentinelCredentials(access: LabAccess) {
   const key = keyOf(access.root, 'user', SENTINEL_USER);
   const nothing = { deny: ['>'] };
-  const nats = { ...UNLIMITED, pub: nothing, sub: nothing, bearer_token: true, type: 'user', version: 2 };
-  return { jwt: makeJwt(key, accountKey(access, CALLOUT_ACCOUNT), { name: 'sentinel', nats }), seed: seedOf(key) };
+  const nats = { ...UNLIMITED, pub: nothing, sub: nothing, bearer_token: true };
+  return {
+    jwt: userJwt(access, { user: key, account: CALLOUT_ACCOUNT }, { name: 'sentinel', nats }),
+    seed: seedOf(key),
+  };
 }
 
 /**
  * Returns the JWT claims of the callout service's account. The service can assign a client to any account that lists
  * the service's key among its signing keys.
  */
-function calloutClaims(access: LabAccess): object {
+function calloutClaims(access: LabAccess): AccountClaims {
   const service = keyOf(access.root, 'user', CALLOUT_USER).getPublicKey();
   return {
     limits: LIMITS,
@@ -139,7 +164,7 @@ function exportsOf(shares: readonly Share[], account: string): object[] {
 }
 
 function importOf(access: LabAccess, { kind, subject, from, as }: Share): object {
-  const account = accountKey(access, from).getPublicKey();
+  const account = accountPublicKey(access, from);
   return { name: as ?? subject, subject, account, type: kind, ...(as !== null && { local_subject: numbered(as) }) };
 }
 
@@ -152,9 +177,10 @@ function numbered(subject: string): string {
   return subject.replaceAll(/(?<=^|\.)\*(?=\.|$)/g, () => `$${(at += 1)}`);
 }
 
-function makeJwt(subject: KeyPair, issuer: KeyPair, claims: { name: string; nats: object; exp?: number }): string {
-  const [sub, iss] = [subject.getPublicKey(), issuer.getPublicKey()];
-  const body = { jti: sub, iat: ISSUED_AT, iss, sub, ...claims };
+type Claims = { name: string; nats: object; exp?: number };
+
+function makeJwt(sub: string, issuer: KeyPair, claims: Claims): string {
+  const body = { jti: sub, iat: ISSUED_AT, iss: issuer.getPublicKey(), sub, ...claims };
   const text = [{ typ: 'JWT', alg: 'ed25519-nkey' }, body].map((part) => base64url(JSON.stringify(part))).join('.');
   return `${text}.${base64url(issuer.sign(Buffer.from(text)))}`;
 }

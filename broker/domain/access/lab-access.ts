@@ -28,6 +28,8 @@ export const LabAccess = z.object({
   encryption: Encryption,
   /** The secret from which every NKey of the lab is derived. The keys need not be stored, so none can get lost. */
   root: z.string(),
+  /** The public keys of accounts that came with a case, by name. The key from `root` then only signs for the account. */
+  accountKeys: z.record(z.string(), z.string()).optional(),
   /** The login settings of users who do not use the default login, in which the password equals the user name. */
   logins: z.array(
     z.object({

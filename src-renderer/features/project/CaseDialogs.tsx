@@ -53,7 +53,9 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
           busy={save.isBusy}
           isDisabled={plan === null || !isCurrent || (withTraces && !recent.isCurrent)}
           onPress={() =>
-            void save.call({ ...wish, listedAt: plan?.listedAt, path: null }).then((done) => setSaved(done ?? null))
+            void save
+              .call({ ...wish, listedAt: plan?.listedAt, path: null, acceptsLoss: Boolean(plan?.loss) })
+              .then((done) => setSaved(done ?? null))
           }
         >
           {plan && plan.secrets.length > 0 ? 'Save with its secrets' : 'Save the case'}
@@ -77,12 +79,11 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
       </Field>
       {withTraces && recent.error && <ErrorNote error={recent.error} />}
       {error && <ErrorNote error={error} />}
-      {plan === null && !isCurrent && <p role="status">Jetlab reads the files and the newest messages.</p>}
+      {plan === null && !isCurrent && <p role="status">Jetlab reads the files and the messages.</p>}
       {plan && <Contents contents={plan} />}
       {plan?.restarts && (
-        <Note kind={plan.loses.length > 0 ? 'late' : 'plain'} title="The lab restarts to save its state">
-          {plan.loses.length > 0 &&
-            `${plan.loses.join(', ')} will lose all messages. With a mask, Jetlab needs no restart.`}
+        <Note kind={plan.loss === null ? 'plain' : 'late'} title="The lab restarts to save its state">
+          {plan.loss !== null && `${plan.loss} With a mask, Jetlab needs no restart.`}
         </Note>
       )}
       {save.error && <ErrorNote error={save.error} />}

@@ -59,7 +59,7 @@ export function caseCommand(cases: Command, cli: () => Cli): void {
       [],
     )
     .option('--dry-run', 'only list it')
-    .option('--anyway', 'write it although it has secrets, or although streams in memory lose their messages')
+    .option('--anyway', 'write it although it has secrets, or although the restart loses data')
     .action((file: string, options: SaveOptions) => save(cli(), file, options));
 
   cases
@@ -90,12 +90,12 @@ async function save(cli: Cli, file: string, options: SaveOptions): Promise<void>
     const traces = await tracesOf(host, options);
     const wish = { masks: options.mask, withData: options.data, withRecording: options.recording, traces };
     const plan = await host.call('case.plan', wish);
-    const restart = plan.restarts ? ['', 'The lab restarts to save its state.'] : [];
+    const restart = plan.restarts ? ['', `The lab restarts to save its state. ${plan.loss ?? ''}`.trim()] : [];
     if (options.dryRun) return out.answer(plan, (style) => [...caseLines(plan, style), ...restart]);
     if (!out.isJson) out.lines([...caseLines(plan, out.style), ...restart]);
     const reasons = [
       ...(plan.secrets.length > 0 ? ['the case would have secrets'] : []),
-      ...(plan.loses.length > 0 ? [`${plan.loses.join(', ')} would lose all messages in the restart`] : []),
+      ...(plan.loss === null ? [] : ['the restart would lose data']),
     ];
     if (reasons.length > 0 && !options.anyway)
       throw commandError('not-allowed', {
@@ -103,7 +103,7 @@ async function save(cli: Cli, file: string, options: SaveOptions): Promise<void>
         wayOut:
           "Nothing was written. --mask '$..NAME' hides a field, and needs no restart. --anyway writes the case as it is.",
       });
-    const saved = await host.call('case.save', { ...wish, listedAt: plan.listedAt, path });
+    const saved = await host.call('case.save', { ...wish, listedAt: plan.listedAt, path, acceptsLoss: options.anyway });
     out.answer(saved, (style) => [
       ...saved.contents.notes.slice(plan.notes.length).map((note) => style.late(note)),
       '',
@@ -170,23 +170,21 @@ function arrivalIn(cli: Cli): Promise<CaseArrival> {
 function caseLines(contents: CaseContents, style: Style): string[] {
   const { name, parts, files, failures, traces = [], masks, secrets, notes } = contents;
   const sized = (bytes: number | null): string => (bytes === null ? '' : `  ${style.faint(formatBytes(bytes))}`);
-  // Replaces control characters, because the texts of a case are untrusted and must not control the terminal.
-  const plain = (text: string): string => text.replaceAll(/\p{Cc}/gu, ' ');
   const section = (title: string, lines: readonly string[]): string[] =>
-    lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${plain(line)}`)];
+    lines.length === 0 ? [] : ['', title, ...lines.map((line) => `  ${line}`)];
   const more = files.length - MAX_FILES;
   const listed = [
-    ...files.slice(0, MAX_FILES).map(({ path, bytes }) => `    ${plain(path)}${sized(bytes)}`),
+    ...files.slice(0, MAX_FILES).map(({ path, bytes }) => `    ${path}${sized(bytes)}`),
     ...(more > 0 ? [`    and ${formatCount(more)} more, which --json lists`] : []),
   ];
   return [
-    style.strong(`The case of ${plain(name)}`),
-    ...parts.flatMap(({ what, bytes }, i) => [`  ${plain(what)}${sized(bytes)}`, ...(i === 0 ? listed : [])]),
+    style.strong(`The case of ${name}`),
+    ...parts.flatMap(({ what, bytes }, i) => [`  ${what}${sized(bytes)}`, ...(i === 0 ? listed : [])]),
     ...section(
       style.bad('Not as expected in the last run'),
       failures.map(({ path, reasons }) => `${path}: ${reasons.join('; ')}`),
     ),
-    ...traces.flatMap(({ title, payloads }) => section(`Payloads in the trace of ${plain(title)}`, payloads)),
+    ...traces.flatMap(({ title, payloads }) => section(`Payloads in the trace of ${title}`, payloads)),
     ...section('Masked', masks),
     ...(secrets.length === 0
       ? ['', 'Jetlab found nothing that looks like a secret.']

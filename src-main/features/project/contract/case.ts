@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { command } from '#platform/protocol/contract.ts';
 import { CaseAbout, CaseContents, CaseWish } from '../model/case.ts';
 
@@ -14,12 +15,10 @@ export const cases = {
     effect: 'read',
     input: CaseWish,
     output: CaseContents.extend({
-      /**
-       * `restarts` is true if saving the case restarts the lab. `loses` lists the memory streams that then lose their
-       * messages.
-       */
+      /** Whether saving the case restarts the lab. */
       restarts: z.boolean(),
-      loses: z.array(z.string()),
+      /** What that restart loses, in sentences; `null` if nothing. */
+      loss: z.string().nullable(),
       /** When the payloads of its traces were listed. Missing without traces. */
       listedAt: z.number().optional(),
     }),
@@ -30,7 +29,7 @@ export const cases = {
    */
   'case.save': command({
     effect: 'write',
-    input: CaseWish.extend({ path: path.nullable() }),
+    input: CaseWish.extend({ path: path.nullable(), ...ACCEPTS_LOSS }),
     output: z.object({ path: z.string(), bytes: z.number(), contents: CaseContents }),
   }),
   /** Reads the description (`case.json`) from a case file. @throws `case-file-unreadable` */

@@ -3,7 +3,7 @@ import type { Span, Trace } from '#domain/trace/trace.ts';
 import type { Mask } from '#features/connection/service/copy/mask.ts';
 import type { Host } from '#features/contracts.ts';
 import type { CaseContents, CaseWish } from '../../model/case.ts';
-import { secretsIn } from './project-files.ts';
+import { secretsIn, type KnownValue } from './secret-search.ts';
 
 /** Of a larger trace, only the first spans have their messages. Nobody would read a longer list. */
 const MAX_MESSAGES = 100;
@@ -20,6 +20,7 @@ export async function carriedTraces(
   host: Host,
   { traces, listedAt = Date.now() }: CaseWish,
   mask: Mask | null,
+  known: readonly KnownValue[],
 ): Promise<CarriedTraces> {
   const carried: CarriedTraces = { saved: [], traces: [], secrets: [], notes: [], listedAt };
   for (const start of traces) {
@@ -46,7 +47,7 @@ export async function carriedTraces(
     carried.saved.push({ ...trace, spans, id: isIdHidden ? null : trace.id });
     carried.traces.push({ title, payloads: distinct.map(({ subject, bytes }) => `${subject} ${startOf(bytes)}`) });
     carried.secrets.push(
-      ...distinct.flatMap(({ bytes }) => secretsIn(bytes).map(({ what }) => `the trace of ${title}: ${what}`)),
+      ...distinct.flatMap(({ bytes }) => secretsIn(bytes, known).map(({ what }) => `the trace of ${title}: ${what}`)),
     );
     if (left > 0) carried.notes.push(`The trace of ${title} lacks the messages of ${formatCountOf(left, 'span')}.`);
   }

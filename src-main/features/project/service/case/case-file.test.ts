@@ -16,7 +16,8 @@ import { zipSync } from 'fflate';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { linkedProject, linkProject } from '#platform/workspace/project-folder.ts';
 import { namingFullDisk } from './case-file.ts';
-import { projectFiles, secretsIn } from './project-files.ts';
+import { projectFiles } from './project-files.ts';
+import { secretsIn } from './secret-search.ts';
 import { unpackCase } from './unpack-case.ts';
 
 let dir: string;

@@ -4,10 +4,7 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import { maskOf, type Mask } from '#features/connection/service/copy/mask.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { LabStores } from '#features/lab-state/service/lab-stores.ts';
-import { SECRET_NAME } from '#features/message/model/secret-name.ts';
-import { readRange } from '#features/message/service/transfer/read-stream.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import type { Target } from '#features/target/service/target.ts';
 import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { CaseWish } from '../../model/case.ts';
 import { failures, uncheckedLines, type RequestOutcome } from '../../model/request/outcome.ts';
@@ -17,12 +14,10 @@ import { carriedTraces } from './carried-traces.ts';
 import { carriedValues } from './carried-values.ts';
 import type { CaseEntry } from './case-file.ts';
 import { PARTS, projectPart } from './case-file.ts';
-import { projectFiles, secretsIn } from './project-files.ts';
+import { projectFiles } from './project-files.ts';
 import { runsOfFiles } from './runs-of-files.ts';
+import { knownValues, secretsIn, secretsOfStores, secretsOfStream } from './secret-search.ts';
 
-/** How many of the newest messages of each stream are searched for secrets. */
-const SEARCHED_MESSAGES = 500;
-const SEARCHED_BYTES = 65_536;
 const MAX_SECRETS = 100;
 
 /** The contents of a case, and everything that is needed to write it. */
@@ -45,7 +40,9 @@ export async function planCase(services: CoreServices, wish: CaseWish): Promise<
   const { workspace, router, lab } = services;
   const host = router.hostFor('app');
   const mask = masks.length === 0 ? null : maskOf(masks);
-  const { name, entries, files, secrets, notes } = projectFiles(workspace.files.root);
+  const access = workspace.setup.read('access');
+  const known = knownValues(await services.secrets(), access);
+  const { name, entries, files, secrets, notes } = projectFiles(workspace.files.root, known);
   const parts: CasePlan['summary']['parts'] = [projectPart(files)];
 
   const kept = runsOfFiles(workspace.files.root);
@@ -61,10 +58,12 @@ export async function planCase(services: CoreServices, wish: CaseWish): Promise<
     });
   for (const { path, outcomes } of runs) {
     const answers = outcomes.flatMap(({ steps }) => steps.flatMap(({ answer }) => answer ?? []));
-    secrets.push(...secretsIn(Buffer.from(answers.join('\n'))).map(({ what }) => `the answers to ${path}: ${what}`));
+    secrets.push(
+      ...secretsIn(Buffer.from(answers.join('\n')), known).map(({ what }) => `the answers to ${path}: ${what}`),
+    );
   }
 
-  const traced = wish.traces.length === 0 ? null : await carriedTraces(host, wish, mask);
+  const traced = wish.traces.length === 0 ? null : await carriedTraces(host, wish, mask, known);
   if (traced !== null) {
     const text = JSON.stringify(traced.saved);
     entries.push({ name: PARTS.traces, text });
@@ -100,14 +99,19 @@ export async function planCase(services: CoreServices, wish: CaseWish): Promise<
   for (const config of silent)
     notes.push(
       mask === null
-        ? `${config.name} does not answer. Its files are in the saved state, but Jetlab has neither counted nor searched them.`
+        ? `${config.name} does not answer. Its files are in the saved state, but Jetlab has not counted its messages.`
         : `${config.name} is left out: it does not answer.`,
     );
   const hasPaths = masks.some((mask) => mask.startsWith('$'));
   const streams = all.filter(({ config }) => !hasPaths || !config.name.startsWith('OBJ_'));
   for (const { config } of all.filter((item) => !streams.includes(item)))
     notes.push(`${config.name} is left out: Jetlab cannot mask objects.`);
-  for (const stream of streams) secrets.push(...(await secretsOf(lab, stream, mask)));
+  const inStreams: string[] = [];
+  for (const stream of streams) {
+    const found = await secretsOfStream(lab, stream, mask, known);
+    inStreams.push(...found);
+    secrets.push(...found.map((what) => `${stream.config.name}: ${what}`));
+  }
   if (withData || recording !== null) {
     const packed = [...streams.map(({ config }) => config), ...(mask === null ? silent : [])];
     const carried = carriedValues(new OutsideValues(workspace.files.root).all(), packed, mask);
@@ -116,20 +120,19 @@ export async function planCase(services: CoreServices, wish: CaseWish): Promise<
     notes.push(...carried.notes);
   }
   const isExact = withData && mask === null;
-  const inMemory = streams.filter(({ config, state }) => isExact && config.storage === 'memory' && state.messages > 0);
-  const loses = [...inMemory.map(({ config }) => config), ...(isExact ? silent : [])]
-    .filter(({ storage }) => storage === 'memory')
-    .map((config) => config.name);
-  const messages = sum(streams.filter((stream) => !inMemory.includes(stream)).map(({ state }) => state.messages));
+  const loss = isExact ? (await lab.memory.plan('all')).loss : null;
+  const messages = sum(streams.map(({ state }) => state.messages));
   const held = `${formatCountOf(streams.length, 'stream')} with ${formatCountOf(messages, 'message')}`;
   if (isExact) {
     const stores = new LabStores(lab, workspace.files);
     parts.push({ what: `a saved state of the lab: ${held}`, bytes: (await stores.measure(stores.persistence)).bytes });
-    const { mode = 'open', certificates = null, callout } = workspace.setup.read('access') ?? {};
-    if (mode !== 'open' || certificates !== null || callout)
-      secrets.push('the saved state: the passwords and keys of the logins of the lab');
+    const dirs = stores.nodes.map((node) => stores.path(node, stores.persistence));
+    secrets.push(...(await secretsOfStores(dirs, known, inStreams)).map((what) => `the files of the servers: ${what}`));
     notes.push('The saved state has the files of the servers. Deleted messages can still be in them.');
-    for (const stream of loses) notes.push(`${stream} is in memory, so the case has none of its messages.`);
+    if (access?.root)
+      notes.push(
+        "The case has no key or password of the lab. It opens with new keys, and each user's name as the password.",
+      );
   } else if (withData) {
     parts.push({ what: `a masked copy of ${held}`, bytes: sum(streams.map(({ state }) => state.bytes)) });
     notes.push(
@@ -143,8 +146,6 @@ export async function planCase(services: CoreServices, wish: CaseWish): Promise<
     notes.push(
       'Masks change messages and answers. Subjects, texts of errors, logs and the files of the project stay as they are.',
     );
-  if (streams.some(({ state }) => state.last_seq - state.first_seq >= SEARCHED_MESSAGES))
-    notes.push(`Jetlab searched only the last ${formatCount(SEARCHED_MESSAGES)} sequences of each stream for secrets.`);
   const open = runs.filter(({ outcomes: [last] }) => last?.steps.some((step) => uncheckedLines(step).length > 0));
   if (open.length > 0) notes.push(`Not fully checked in the last run: ${open.map(({ path }) => path).join(', ')}.`);
 
@@ -158,46 +159,13 @@ export async function planCase(services: CoreServices, wish: CaseWish): Promise<
     notes,
     ...(traced && { traces: traced.traces, listedAt: traced.listedAt }),
     restarts: isExact,
-    loses,
+    loss,
     secrets: more > 0 ? [...found.slice(0, MAX_SECRETS), `${formatCount(more)} more`] : found,
     failures: runs.flatMap(({ path, outcomes: [last] }) =>
       last === undefined || last.isMet ? [] : [{ path, reasons: last.steps.flatMap(failures) }],
     ),
   };
   return { summary: reported, entries, runs, mask, streams, recording: recording?.id ?? null };
-}
-
-/**
- * Searches the newest messages of a stream, and returns the names of fields, headers and keys that look like secrets
- * and that no mask hides.
- */
-async function secretsOf(
-  target: Target,
-  { config: { name }, state }: StreamDetail,
-  mask: Mask | null,
-): Promise<string[]> {
-  const found = new Set<string>();
-  const from = Math.max(state.first_seq, state.last_seq - SEARCHED_MESSAGES + 1);
-  if (state.messages === 0) return [];
-  for await (const messages of readRange(target.run.account, {
-    stream: name,
-    subject: null,
-    from,
-    to: state.last_seq,
-  })) {
-    for (const { subject, headers, data } of messages) {
-      const payload = mask === null ? data : mask.payload(data);
-      if (payload === null) continue;
-      const key = subject.startsWith('$KV.') && payload.length > 0 ? subject.split('.').slice(2).join('.') : '';
-      if (SECRET_NAME.test(key)) found.add(`the key ${key}`);
-      for (const [header, value] of headers)
-        if (SECRET_NAME.test(header) && (mask?.header(header, value) ?? value) === value)
-          found.add(`the header ${header}`);
-      for (const { what, isField } of secretsIn(payload.subarray(0, SEARCHED_BYTES)))
-        found.add(isField ? `the field ${what}` : what);
-    }
-  }
-  return [...found].map((what) => `${name}: ${what}`);
 }
 
 /**

@@ -1,16 +1,12 @@
 import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { encodingOf } from '#domain/text/file-text.ts';
-import { SECRET_NAME } from '#features/message/model/secret-name.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
 import { linkedProject, PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { contentPaths, readProject } from '../read-project.ts';
 import { entriesIn, nameIn } from '../request/request-files.ts';
 import { readSchemas } from '../schema/project-schemas.ts';
 import { isPackable, PARTS, type CaseEntry } from './case-file.ts';
-
-/** Larger files are not searched for secrets. */
-const MAX_SEARCHED_BYTES = 5_000_000;
+import { secretsIn, type KnownValue } from './secret-search.ts';
 
 interface PackedProject {
   name: string;
@@ -26,7 +22,7 @@ interface PackedProject {
  *
  * @throws JetlabError `project-file-invalid`
  */
-export function projectFiles(workspace: string): PackedProject {
+export function projectFiles(workspace: string, known: readonly KnownValue[] = []): PackedProject {
   const file = linkedProject(workspace);
   const project = file === null ? null : readProject(file);
   const folder = project?.folder ?? workspace;
@@ -72,9 +68,9 @@ export function projectFiles(workspace: string): PackedProject {
     }
     packed.entries.push({ name: PARTS.project + name, path });
     packed.files.push({ path: name, bytes: stats.size });
-    if (stats.size > MAX_SEARCHED_BYTES) packed.notes.push(`${name} is too large to be searched for secrets.`);
-    else
-      packed.secrets.push(...secretsIn(readFileSync(path)).map(({ line, what }) => `${name}, line ${line}: ${what}`));
+    packed.secrets.push(
+      ...secretsIn(readFileSync(path), known).map(({ line, what }) => `${name}, line ${line}: ${what}`),
+    );
   }
   return packed;
 }
@@ -88,34 +84,4 @@ function whyNotPackable(folder: string, path: string): string | null {
   if (!isPackable(PARTS.project + nameIn(folder, path))) return `it is ${what}`;
   const target = nameIn(realpathSync(folder), realpathSync(path));
   return isPackable(PARTS.project + target) ? null : `it is a link to ${target}, which is ${what}`;
-}
-
-/** Matches `name: value`, `"name": "value"` or `name=value`, and captures the name and the beginning of the value. */
-const ASSIGNED = /(?<![\w.-])([\w.-]{1,80})["']?[ \t]*[:=](?=[ \t]*([^,]{0,60}))/g;
-/** Matches values that are not secrets: empty, an object or list, a boolean, null, 0, a `{{…}}` field or `"***"`. */
-const NO_SECRET = /^(?:\s*$|""|''|[{[]|"\*\*\*"|(?:true|false|null|0)\b(?![.\w]))|\{\{/;
-const PRIVATE =
-  /BEGIN [A-Z ]*(?:PRIVATE KEY|NKEY SEED)|\bS[UAO][A-Z2-7]{56}\b|:\/\/[^\s/:@\p{Cc}\uFFFD]{1,100}:[^\s/@{\p{Cc}]{1,100}@/gu;
-/**
- * Whether a match is probably a coincidence in binary data. Random bytes can contain a short name such as `pwd=`, but
- * the bytes that follow it are then not text.
- */
-const isNoise = (name: string, value: string): boolean => name.length < 5 && value.includes('\uFFFD');
-
-/**
- * Finds what looks like a secret in a text. Returns each finding's line, and the name of its field or the kind of
- * secret.
- */
-export function secretsIn(bytes: Uint8Array): { line: number; what: string; isField: boolean }[] {
-  const lines = new TextDecoder(encodingOf(bytes)).decode(bytes).split('\n');
-  return lines.flatMap((text, i) => [
-    ...[...text.matchAll(ASSIGNED)].flatMap(([, what = '', value = '']) =>
-      SECRET_NAME.test(what) && !NO_SECRET.test(value) && !isNoise(what, value)
-        ? [{ line: i + 1, what, isField: true }]
-        : [],
-    ),
-    ...(text.search(PRIVATE) === -1
-      ? []
-      : [{ line: i + 1, what: 'a private key, or a password in an address', isField: false }]),
-  ]);
 }

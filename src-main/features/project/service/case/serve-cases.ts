@@ -1,5 +1,6 @@
-import { readdirSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { withoutLogins } from '#broker/config/index.ts';
 import type { CoreServices } from '#core/feature.ts';
 import { JetlabError } from '#domain/errors.ts';
 import type { OutputOf } from '#features/contracts.ts';
@@ -17,6 +18,7 @@ import { packMasked } from './masked-streams.ts';
 import { planCase } from './plan-case.ts';
 import { runCaseTask } from './run-case-task.ts';
 import { beginSave, removeUnfinishedSaves } from './save-journal.ts';
+import { STATE_FILE, StateLogins, withAccess } from './state-logins.ts';
 
 /** Serves the commands that save this lab and its project as a case file, and that open case files from others. */
 export function serveCases(services: CoreServices): Served<typeof part> {
@@ -47,7 +49,7 @@ export function serveCases(services: CoreServices): Served<typeof part> {
 
 async function save(
   services: CoreServices,
-  wish: CaseWish,
+  { acceptsLoss, ...wish }: CaseWish & { acceptsLoss?: boolean | undefined },
   wanted: string | null,
   caller: Caller,
 ): Promise<OutputOf<'case.save'>> {
@@ -65,8 +67,8 @@ async function save(
   // that the case is about, and not with that restart.
   if (recording !== null) await host.call('recording.save', { recording, path: join(scratch, PARTS.recording) });
   if (summary.restarts) {
-    const { state } = await host.call('labState.save', { name, note: `The lab of ${summary.name}` });
-    entries.push(...entriesOf(join(workspace.files.labStates, state.id), PARTS.state));
+    const { state } = await host.call('labState.save', { name, note: `The lab of ${summary.name}`, acceptsLoss });
+    entries.push(...entriesOf(join(workspace.files.labStates, state.id), PARTS.state).map(withoutOwnLogins));
   } else if (mask !== null && wish.withData)
     contents.notes.push(...(await packMasked(lab, streams, mask, join(scratch, PARTS.streams))));
 
@@ -79,6 +81,12 @@ async function save(
   ];
   const path = await writeCase(target, all, { partFile, signal: caller.gone });
   return { path, bytes: statSync(path).size, contents };
+}
+
+function withoutOwnLogins(entry: CaseEntry): CaseEntry {
+  if (entry.name !== STATE_FILE || !('path' in entry)) return entry;
+  const state = StateLogins.parse(JSON.parse(readFileSync(entry.path, 'utf8')));
+  return { name: STATE_FILE, text: withAccess(state, withoutLogins) };
 }
 
 function entriesOf(folder: string, prefix: string): CaseEntry[] {

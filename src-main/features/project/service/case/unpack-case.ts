@@ -1,6 +1,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
+import { withNewLogins } from '#broker/config/index.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { LabState } from '#features/lab-state/model/lab-state.ts';
@@ -15,6 +16,7 @@ import { projectError } from '../../model/errors.ts';
 import { KeptRuns, RequestHistory } from '../request/request-history.ts';
 import { ARRIVING, writeArrival } from './arrival-file.ts';
 import { namingFullDisk, PARTS, readCase } from './case-file.ts';
+import { STATE_FILE, StateLogins, withAccess } from './state-logins.ts';
 
 /**
  * Writes the project of a case into a new folder, and creates a workspace for that project. Does not start the
@@ -41,8 +43,8 @@ export function unpackCase(
     throw projectError('case-file-unreadable', { path, reason: `it has no ${PROJECT_FILE}` });
   const runs = json(PARTS.runs, z.array(KeptRuns));
   const traces = files.has(PARTS.traces) ? json(PARTS.traces, SavedTraces) : null;
-  const stateFile = `${PARTS.state}state.json`;
-  const state = files.has(stateFile) ? json(stateFile, z.object({ state: LabState })).state : null;
+  const state = files.has(STATE_FILE) ? json(STATE_FILE, z.object({ state: LabState })).state : null;
+  if (state !== null) files.set(STATE_FILE, Buffer.from(withAccess(json(STATE_FILE, StateLogins), withNewLogins)));
 
   requireCapacity(root, files, state !== null);
   const { folder, workspace } = chooseFolder(path, root, wanted);
