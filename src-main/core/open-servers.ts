@@ -59,7 +59,7 @@ export function openServers(
       onBug: router.onBug,
     }),
   );
-  const { served, streams, names, live, playground, publish } = targetServices(
+  const { served, streams, names, live, playground, publish, secrets } = targetServices(
     {
       target: lab,
       entries,
@@ -94,7 +94,7 @@ export function openServers(
     'site.state': { spec: contract['site.state'], handler: () => new Cell<TargetState>(state) },
     'site.servers': { spec: contract['site.servers'], handler: () => new Cell(null) },
   });
-  return { remotes, streams, names, live, playground, publish, logs, clientLinks };
+  return { remotes, streams, names, live, playground, publish, secrets, logs, clientLinks };
 }
 
 /** Returns, for each node of the running lab, the URL of the link through which clients connect to it. */

@@ -23,6 +23,7 @@ import {
   type SchemaSource,
 } from '#features/message/service/payload/schema/schema-registry.ts';
 import { PublishService } from '#features/message/service/publish/publish-service.ts';
+import type { KnownSecrets } from '#features/message/service/secret-values.ts';
 import { serveSchedules } from '#features/message/service/serve-schedules.ts';
 import { TraceService } from '#features/message/service/trace/trace-service.ts';
 import { TransferService } from '#features/message/service/transfer/transfer-service.ts';
@@ -77,6 +78,8 @@ export type TargetExtension = (options: Omit<TargetServiceOptions, 'extensions'>
    * feature that is added later wins.
    */
   schemas?: SchemaSource;
+  /** Set if the feature knows secrets, which exports then mask. */
+  secrets?: KnownSecrets;
   /** Returns the handlers that the feature adds. Called after the target's basic services have been created. */
   serve(services: {
     snapshots: SnapshotService;
@@ -100,6 +103,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   const extensions = options.extensions.map((extension) => extension(options));
   const names = extensions.find((extension) => extension.names !== undefined)?.names ?? namesAsTheyAre;
   const schemas = schemasOf(extensions.flatMap((extension) => extension.schemas ?? []).toReversed());
+  const secrets = extensions.find((extension) => extension.secrets)?.secrets ?? (() => Promise.resolve([]));
   const snapshots = ends.use(new SnapshotService({ target, dir: files.snapshots, listener, journal, renames: names }));
   const streams = new StreamService({
     target,
@@ -174,9 +178,10 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     ...messages.served,
     ...serveSchedules(target, listener),
     ...payloads.served,
-    ...new KvService({ target, snapshots, listener, open: options.open, importWorker: entries.importWorker }).served,
+    ...new KvService({ target, snapshots, listener, open: options.open, importWorker: entries.importWorker, secrets })
+      .served,
     ...new ObjectService({ target, store, journal, snapshots }).served,
-    ...new TransferService({ target, publish, journal, dir: join(files.root, 'transfers') }).served,
+    ...new TransferService({ target, publish, journal, dir: join(files.root, 'transfers'), secrets }).served,
     ...new TraceService({ target, publish }).served,
     ...new DeadLetterService({ target, publish }).served,
   };
@@ -185,5 +190,5 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   const served: typeof below & Partial<Served<Contract>> = { ...below };
   const host = createPartOfHost(served, { actor: 'app' });
   Object.assign(served, ...extensions.map((extension) => extension.serve({ snapshots, losses, schemas, host })));
-  return { served, streams, names, live, playground, publish };
+  return { served, streams, names, live, playground, publish, secrets };
 }

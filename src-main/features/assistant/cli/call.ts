@@ -4,6 +4,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { shortened } from '../model/answer.ts';
 import { consentTo, type Request } from './consent.ts';
+import { callOther } from './other-features.ts';
 import type { Session } from './session.ts';
 
 /** How often a running call reports progress. MCP clients abandon a call that reports no progress for a long time. */
@@ -87,6 +88,19 @@ export class Call implements AsyncDisposable {
   async note(kind: InputOf<'assistant.note'>['kind'], title: string, text: string): Promise<void> {
     const { host } = await this.lab();
     await host.call('assistant.note', { kind, title: shortened(title, 100), text: shortened(text, 1_000) });
+  }
+
+  /** Masks the project's secrets in a result. A call that has not reached the lab has read no stored data. */
+  async withoutSecrets(result: Record<string, unknown>): Promise<Record<string, unknown>> {
+    const lab = await this.#lab?.catch(() => null);
+    if (!lab) return result;
+    return callOther<typeof result>(lab, 'request.withoutSecrets', JSON.parse(JSON.stringify(result))).catch(
+      (error: unknown) => {
+        // A build without projects knows no secrets, and a call can have ended the host.
+        if (isJetlabError(error, 'unknown-command') || isJetlabError(error, 'host-disconnected')) return result;
+        throw error;
+      },
+    );
   }
 
   /** Reports progress, if the client has asked for it. MCP requires the progress value to increase with each report. */

@@ -54,12 +54,12 @@ async function answer(
   await using call = new Call(session, server, context);
   try {
     const reported = await tool.run(input, call);
-    return resultOf({ ...reported, lab: call.news }, call.pictures);
+    return resultOf(await call.withoutSecrets(fitted({ ...reported, lab: call.news })), call.pictures);
   } catch (error) {
     if (error instanceof Question) return error.asked;
     const { code, message, help } = toErrorData(error, tool.name);
     return {
-      ...resultOf({ error: code, message, help: helpOn(session.cli.site, help), lab: call.news }, []),
+      ...resultOf(fitted({ error: code, message, help: helpOn(session.cli.site, help), lab: call.news }), []),
       isError: true,
     };
   }
@@ -69,7 +69,6 @@ async function answer(
  * Builds a tool's result both as text and as structured content, because MCP clients differ in which of the two they
  * pass to the model.
  */
-function resultOf(reported: object, pictures: CallToolResult['content']): CallToolResult {
-  const value = fitted(reported);
+function resultOf(value: Record<string, unknown>, pictures: CallToolResult['content']): CallToolResult {
   return { content: [{ type: 'text', text: JSON.stringify(value) }, ...pictures], structuredContent: value };
 }

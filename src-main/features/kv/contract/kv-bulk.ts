@@ -79,9 +79,13 @@ export const kvBulk = {
       format: KvExportFormat,
       /** Whether to export every revision, oldest first, including delete and purge markers. Only for NDJSON. */
       history: z.boolean().default(false),
+      /** Whether to keep the values of known secrets. */
+      withSecrets: z.boolean().default(false),
     }),
     item: z.object({
       text: z.string(),
+      /** The names of the secrets that were masked. */
+      masked: z.array(z.string()),
       keys: z.number(),
       /** Keys that the format does not support, with the reason. */
       leftOut: z.array(z.object({ key: z.string(), reason: z.string() })),

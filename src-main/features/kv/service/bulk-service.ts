@@ -2,6 +2,7 @@ import { hasWildcard } from '#domain/subject/subject.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { ActionListener } from '#features/event/service/with-timeline.ts';
+import type { KnownSecrets } from '#features/message/service/secret-values.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import { kvBulk } from '../contract/kv-bulk.ts';
 import { existingSubject, type BucketInfo } from './bucket-info.ts';
@@ -29,6 +30,7 @@ export class KvBulkService {
   readonly #uploads: Uploads;
   readonly #undoBuffer: UndoBuffer;
   readonly #importWorker: string;
+  readonly #secrets: KnownSecrets;
   /** The queue of bulk jobs. It is public because other services run their jobs in it too. */
   readonly jobs: JobQueue;
 
@@ -38,6 +40,7 @@ export class KvBulkService {
     uploads: Uploads;
     undoBuffer: UndoBuffer;
     importWorker: string;
+    secrets: KnownSecrets;
     listener: ActionListener;
   }) {
     this.jobs = new JobQueue({ listener: options.listener });
@@ -46,6 +49,7 @@ export class KvBulkService {
     this.#uploads = options.uploads;
     this.#undoBuffer = options.undoBuffer;
     this.#importWorker = options.importWorker;
+    this.#secrets = options.secrets;
     this.served = this.#serve();
   }
 
@@ -108,11 +112,11 @@ export class KvBulkService {
       'kv.cancelJob': ({ job }) => this.jobs.cancel(job),
       'kv.retryJob': ({ job }, { actor }) => ({ job: this.jobs.retry(job, actor) }),
 
-      'kv.export': ({ bucket, ...query }) =>
+      'kv.export': ({ bucket, withSecrets, ...query }) =>
         exportFeed(
           () => this.#tools.account,
           () => this.#findBucket(bucket),
-          query,
+          { ...query, secrets: withSecrets ? () => Promise.resolve([]) : this.#secrets },
         ),
     });
   }

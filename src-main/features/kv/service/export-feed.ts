@@ -2,6 +2,7 @@ import { toErrorData } from '#domain/to-error-data.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { ItemOf } from '#features/contracts.ts';
 import type { ReadMessage } from '#features/message/service/ordered-reader.ts';
+import { ExportMask, type KnownSecrets } from '#features/message/service/secret-values.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
 import { kvError } from '../model/errors.ts';
@@ -24,6 +25,8 @@ export interface ExportQuery {
   pattern: string;
   format: KvExportFormat;
   history: boolean;
+  /** The secrets to mask. */
+  secrets: KnownSecrets;
 }
 
 /**
@@ -58,17 +61,19 @@ async function write(
 ): Promise<void> {
   const writer = new TextWriter(query.format);
   let keys = 0;
+  let mask = new ExportMask([]);
   const leftOut: Part['leftOut'] = [];
   const flush = (done: boolean, error: Part['error'] = null) =>
-    emit({ text: writer.take(done), keys, leftOut: done ? leftOut : [], done, error });
+    emit({ text: writer.take(done), keys, masked: mask.names, leftOut: done ? leftOut : [], done, error });
   try {
     const { stream, prefix } = await findBucket();
+    mask = new ExportMask(await query.secrets());
     const from = query.history ? ('all' as const) : ('last-per-subject' as const);
     const options = { account, stream, filter: `${prefix}${query.pattern}`, from, headersOnly: false };
     await readWhole(
       options,
       (message) => {
-        const entry = entryOfRead(message, prefix);
+        const entry = entryOfRead(message, prefix, mask);
         if (entry.operation !== 'put' && !query.history) return;
         const reason = writer.add(entry);
         if (reason === null) keys += 1;
@@ -83,17 +88,26 @@ async function write(
   }
 }
 
-function entryOfRead(message: ReadMessage, prefix: string): Omit<KvEntry, 'value'> & { value: Uint8Array } {
+function entryOfRead(
+  message: ReadMessage,
+  prefix: string,
+  mask: ExportMask,
+): Omit<KvEntry, 'value'> & { value: Uint8Array } {
   const { headers } = message;
   return {
-    key: message.subject.slice(prefix.length),
+    key: mask.text(message.subject.slice(prefix.length)),
     revision: message.seq,
     time: message.time,
     operation: operationOf(headers),
     size: message.data.length,
-    value: message.data,
+    value: mask.bytes(message.data),
     ttl: headers?.get('Nats-TTL') || null,
-    headers: applicationHeaders(headers ?? []),
+    headers: Object.fromEntries(
+      Object.entries(applicationHeaders(headers ?? [])).map(([name, values]) => [
+        name,
+        values.map((value) => mask.text(value)),
+      ]),
+    ),
   };
 }
 

@@ -22,6 +22,8 @@ export const transfer = {
       subject: z.string().max(1_024).nullable(),
       from: sequence,
       to: sequence,
+      /** Whether to keep the values of known secrets. */
+      withSecrets: z.boolean().default(false),
     }),
     output: started,
   }),

@@ -53,6 +53,8 @@ export const TransferJob = z.object({
   /** The first 200 problems, with line numbers that start at 1. */
   problems: z.array(z.object({ line: z.number(), text: z.string() })),
   problemCount: z.number(),
+  /** The names of the secrets that an export has masked. */
+  masked: z.array(z.string()),
   report: ImportReport.nullable(),
   counts: ImportCounts.nullable(),
 });

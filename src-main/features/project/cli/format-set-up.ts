@@ -1,6 +1,5 @@
 import type { Style } from '#cli/format/style.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { recreateSteps } from '../model/recreate-steps.ts';
 import { isUndoable, sourceOf, type ProjectChange, type SetUp } from '../model/set-up.ts';
 
@@ -39,8 +38,8 @@ export function setUpLines(
     ...(possible.length === 0
       ? []
       : [`To make ${formatCountOf(possible.length, 'change')}: jetlab up --apply${confirms.join('')}`]),
-    ...steps.map((text) => visibleText(text)),
-    ...[...read, ...remarks].map((text) => style.late(text)),
+    ...steps,
+    ...[...read, ...remarks].map(style.late),
     ...(isEqual && made.length + applied.length === 0 ? ['The lab is as the project says.'] : []),
   ];
 }
@@ -49,8 +48,8 @@ function changeLines(change: ProjectChange, style: Style): string[] {
   const { kind, name, does, fields, refused, loses, question } = change;
   const where = does === 'delete' ? `no longer in ${change.file}` : sourceOf(change);
   return [
-    `${SIGNS[does]} ${[kind, style.strong(visibleText(name))].join(' ').trim()}  ${style.faint(where)}`,
-    ...fields.map(({ field, from, to }) => visibleText(`    ${field}: ${from} -> ${to}`)),
+    `${SIGNS[does]} ${[kind, style.strong(name)].join(' ').trim()}  ${style.faint(where)}`,
+    ...fields.map(({ field, from, to }) => `    ${field}: ${from} -> ${to}`),
     ...refused.map((reason) => `    ${style.bad('refused')}: ${reason}`),
     ...loses.map((lost) => `    ${style.late('loses')}: ${lost}`),
     ...(question === null ? [] : [`    ${style.late('needs --confirm')}: ${question}`]),

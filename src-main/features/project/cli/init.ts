@@ -5,7 +5,6 @@ import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { askYes } from '#cli/confirm-loss.ts';
 import { OutputFile } from '#cli/output-file.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { projectError } from '../model/errors.ts';
 import { CONFIG_FILE, firstProject, NOTHING_TAKEN } from '../model/init/first-project.ts';
@@ -33,7 +32,7 @@ export function initCommand(init: Command, cli: () => Cli): void {
       );
       out.answer({ file, from: source, left: taken.left }, () => [
         `Wrote ${file}${taken.config.length > 0 ? ` and ${CONFIG_FILE}` : ''}.`,
-        ...(taken.left.length === 0 ? [] : ['Not taken:', ...taken.left.map((text) => `  ${visibleText(text)}`)]),
+        ...(taken.left.length === 0 ? [] : ['Not taken:', ...taken.left.map((text) => `  ${text}`)]),
         ...(found === null || isWanted
           ? []
           : [

@@ -8,7 +8,6 @@ import { withOwnedWork, type Lab } from '#cli/lab.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatClock } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { watchFile } from '#platform/workspace/files/watch-folder.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
@@ -41,7 +40,7 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
         // Send the host the secrets from this process's environment to mask, because the host may have been started
         // with other variables. The host reads the keychain itself.
         const own = { env: process.env, read: (name: string) => Promise.resolve(process.env[name] ?? null) };
-        await lab.host.call('mock.hide', { secrets: await projectSecrets(cli().workspaceDir, own) });
+        await lab.host.call('request.hide', await projectSecrets(cli().workspaceDir, own));
         for (const file of files) {
           const { id } = await lab.host.call('mock.start', {
             name: file.name,
@@ -140,7 +139,7 @@ function print({ out }: Cli, now: RunningMock, before: RunningMock | undefined):
     );
 }
 
-const oneLine = (payload: string): string => visibleText(payload).replaceAll('\n', ' ');
+const oneLine = (payload: string): string => payload.replaceAll('\n', ' ');
 
 /**
  * Reads the mock files at these paths, or else those of the project, or else those of the workspace.

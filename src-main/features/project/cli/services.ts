@@ -26,8 +26,7 @@ export function servicesCommand(services: Command, cli: () => Cli): void {
               'Check that the servers answer, and that the login may publish to $SRV.> and subscribe to its inbox.',
           });
         if (options.changes) out.answer({ firstAt, changes }, (style) => changeLines({ firstAt, changes }, style));
-        else if (options.metrics)
-          out.answer(serviceSamples(found), () => writeSamples(serviceSamples(found)).trimEnd());
+        else if (options.metrics) out.document(serviceSamples(found), writeSamples(serviceSamples(found)));
         else out.answer(found, (style) => serviceLines(found, style));
       }),
     );

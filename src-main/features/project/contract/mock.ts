@@ -37,10 +37,5 @@ export const mock = {
     input: z.object({ name: z.string().max(1_000), text: text.optional(), from: z.string().max(4_096).optional() }),
     output: z.object({ id: z.string() }),
   }),
-  /**
-   * Masks these values from now on in the calls of mocks and in the last errors of services. The host keeps them only
-   * in memory. The caller must send them, because the host cannot read another process's environment variables.
-   */
-  'mock.hide': command({ effect: 'local', input: z.object({ secrets: z.array(z.string()) }), output: z.null() }),
   'mock.stop': command({ effect: 'read', input: z.object({ id: z.string() }), output: z.null() }),
 };

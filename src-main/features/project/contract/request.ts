@@ -81,6 +81,17 @@ export const request = {
     output: z.null(),
   }),
   /**
+   * Masks these values from now on in the calls of mocks and in the last errors of services, and the secrets also in
+   * exports. The host keeps them only in memory. The caller sends them, because the host cannot read its variables.
+   */
+  'request.hide': command({
+    effect: 'local',
+    input: z.object({ env: z.record(z.string(), z.string()), secret: z.record(z.string(), z.string()) }),
+    output: z.null(),
+  }),
+  /** Returns a value with the known secrets masked in its texts. */
+  'request.withoutSecrets': command({ effect: 'read', input: z.json(), output: z.json() }),
+  /**
    * Sends the request as it is in `text`, with the variables of the environment. `callOf` marks a direct call of a
    * service's endpoint. If the subject has no schema, the body must then match the schema that the endpoint reports.
    * Such a run is not saved in the history, because it belongs to no file.

@@ -3,7 +3,7 @@ import type { TargetExtension } from '#core/feature.ts';
 import { ServiceService } from './micro/service-service.ts';
 import { MockService } from './mock/mock-service.ts';
 import { linkDesign } from './project-folders.ts';
-import { SecretMask } from './request/mask-secrets.ts';
+import { HiddenValues } from './request/hidden-values.ts';
 import { RequestService } from './request/request-service.ts';
 import { projectSchemas } from './schema/project-schemas.ts';
 
@@ -13,15 +13,16 @@ export const projectExtension: TargetExtension = ({ target, files }) => {
   // would not do, because each connection has its own.
   const workspace = dirname(files.designs);
   linkDesign(workspace);
+  const hidden = new HiddenValues(workspace);
   return {
     schemas: projectSchemas(workspace),
+    secrets: () => hidden.secrets(),
     serve({ host, schemas }) {
-      const mask = new SecretMask();
-      const services = new ServiceService(target, schemas, mask);
-      const mocks = new MockService(workspace, target, mask);
+      const services = new ServiceService(target, schemas, hidden.mask);
+      const mocks = new MockService(workspace, target, hidden);
       const served = () => [...services.subjects(), ...mocks.subjects()];
       return {
-        ...new RequestService({ workspace, root: files.root, host, schemas, served, services }).served,
+        ...new RequestService({ workspace, root: files.root, host, schemas, served, services, hidden }).served,
         ...services.served,
         ...mocks.served,
       };

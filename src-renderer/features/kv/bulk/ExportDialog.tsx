@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'react';
 import type { ErrorData } from '#domain/errors.ts';
 import type { KvExportFormat } from '#features/kv/model/kv-bulk.ts';
 import { checkKeyPattern } from '#features/kv/model/kv-key.ts';
+import { describeMasked } from '#features/message/model/masked-secrets.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
@@ -23,7 +24,7 @@ interface ExportDialogProps {
 type State =
   | { at: 'idle' }
   | { at: 'running'; keys: number }
-  | { at: 'done'; keys: number; leftOut: { key: string; reason: string }[] }
+  | { at: 'done'; keys: number; masked: string[]; leftOut: { key: string; reason: string }[] }
   | { at: 'failed'; error: ErrorData; keys: number };
 
 /** Exports keys to a file. */
@@ -32,6 +33,7 @@ export function ExportDialog({ bucket, onClose }: ExportDialogProps) {
   const [format, setFormat] = useState<KvExportFormat>('ndjson');
   const [pattern, setPattern] = useState('>');
   const [history, setHistory] = useState(false);
+  const [withSecrets, setWithSecrets] = useState(false);
   const [state, setState] = useState<State>({ at: 'idle' });
   const stop = useRef<(() => void) | null>(null);
   const problem = checkKeyPattern(pattern);
@@ -43,7 +45,7 @@ export function ExportDialog({ bucket, onClose }: ExportDialogProps) {
     const withHistory = history && format === 'ndjson';
     stop.current = host.follow(
       'kv.export',
-      { bucket, pattern, format, history: withHistory },
+      { bucket, pattern, format, history: withHistory, withSecrets },
       ({ items }, restarted) => {
         if (restarted) parts.length = 0;
         for (const part of items) {
@@ -55,7 +57,7 @@ export function ExportDialog({ bucket, onClose }: ExportDialogProps) {
           if (part.error) setState({ at: 'failed', error: errorOf(part.error), keys: part.keys });
           else {
             saveText(`${bucket}${fileEnds[format]}`, parts.join(''));
-            setState({ at: 'done', keys: part.keys, leftOut: part.leftOut });
+            setState({ at: 'done', keys: part.keys, masked: part.masked, leftOut: part.leftOut });
           }
         }
       },
@@ -100,6 +102,11 @@ export function ExportDialog({ bucket, onClose }: ExportDialogProps) {
       <Checkbox isOn={history && format === 'ndjson'} isDisabled={format !== 'ndjson'} onChange={setHistory}>
         Include all revisions and deleted keys (NDJSON only)
       </Checkbox>
+      {(withSecrets || (state.at === 'done' && state.masked.length > 0)) && (
+        <Checkbox isOn={withSecrets} onChange={setWithSecrets}>
+          Keep the values of secrets
+        </Checkbox>
+      )}
       {state.at === 'running' && <p role="status">{counted(state.keys, 'record')} read</p>}
       {state.at === 'done' && (
         <Note
@@ -107,6 +114,7 @@ export function ExportDialog({ bucket, onClose }: ExportDialogProps) {
           title={`${counted(state.keys, 'record')} saved`}
           role="status"
         >
+          {describeMasked(state.masked)}
           {state.leftOut.length > 0 && (
             <ul className="text-3 fs-11">
               {state.leftOut.slice(0, 20).map(({ key, reason }) => (

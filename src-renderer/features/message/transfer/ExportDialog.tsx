@@ -2,8 +2,10 @@ import { useEffect, useRef, useState } from 'react';
 import type { ErrorData } from '#domain/errors.ts';
 import { checkSubject } from '#domain/subject/subject.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { describeMasked } from '#features/message/model/masked-secrets.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
+import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
@@ -38,6 +40,7 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
   const [subject, setSubject] = useState('');
   const [from, setFrom] = useState('');
   const [to, setTo] = useState('');
+  const [withSecrets, setWithSecrets] = useState(false);
   /**
    * The id of the export job to show; `null` for none. The initial value `undefined` shows an export of this stream
    * that the user started before reopening the dialog, if there is one.
@@ -48,6 +51,7 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
   const job = useTopic('transfer.jobs', null)?.find((item) =>
     id === undefined ? item.kind === 'export' && item.stream === stream && !ENDED_WITHOUT.has(item.at) : item.id === id,
   );
+  const masked = describeMasked(job?.masked ?? []);
   const leaving = useRef(new AbortController());
   useEffect(() => {
     const { current } = leaving;
@@ -92,6 +96,7 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
         subject: subject === '' ? null : subject,
         from: range.from ?? null,
         to: range.to ?? null,
+        withSecrets,
       };
       setId((await host.call('transfer.export', asked)).id);
     });
@@ -166,6 +171,12 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
         </Field>
       </div>
       {job && <JobProgress job={job} />}
+      {masked !== null && <p role="status">{masked}</p>}
+      {(withSecrets || masked !== null) && (
+        <Checkbox isOn={withSecrets} onChange={wish(setWithSecrets)}>
+          Keep the values of secrets
+        </Checkbox>
+      )}
       {refusal && <ErrorNote error={refusal} />}
     </Dialog>
   );

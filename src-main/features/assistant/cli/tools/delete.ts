@@ -46,7 +46,11 @@ export const remove = tool({
       return { deleted: key, undo: id && `${what}:${id}` };
     }
     if (!isOwn) {
-      const { messages, undo: back } = await lab.host.call('stream.losses', {
+      const {
+        messages,
+        copies,
+        undo: back,
+      } = await lab.host.call('stream.losses', {
         name: stream,
         what: purge ? { kind: 'purge', purge } : { kind: 'remove' },
       });
@@ -55,7 +59,7 @@ export const remove = tool({
         back.can === 'undo'
           ? `You can undo it for ${formatCountOf(back.days, 'day')}.`
           : `You cannot undo it. ${back.reason}`;
-      const effect = added === null ? undoing : `Others have added ${added}. ${undoing}`;
+      const effect = [...(added === null ? [] : [`Others have added ${added}.`]), ...copies, undoing].join(' ');
       call.agree({ kind: 'delete', act: purge ? `delete ${held} of ${name}` : `delete ${name} with ${held}`, effect });
     }
     const confirmed = { name: stream, confirm: stream };

@@ -4,6 +4,7 @@ import { rm } from 'node:fs/promises';
 import { CSV_BOM } from '#domain/text/csv.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Range } from '../require-whole.ts';
+import type { ExportMask } from '../secret-values.ts';
 import { CSV_HEAD, writeCsv, writeLine } from './message-line.ts';
 import { readWholeRange } from './read-stream.ts';
 import type { Job } from './transfer-job.ts';
@@ -14,7 +15,7 @@ const PIECE = 64 * 1024;
 /** Writes the messages of a range to a file. After an error or a cancellation, deletes the incomplete file. */
 export async function exportStream(
   account: AccountSession,
-  options: Range & { format: 'ndjson' | 'csv'; path: string },
+  options: Range & { format: 'ndjson' | 'csv'; path: string; mask: ExportMask },
   job: Job,
 ): Promise<void> {
   const file = createWriteStream(options.path, { highWaterMark: 1024 * 1024 });
@@ -35,7 +36,7 @@ export async function exportStream(
       if (job.signal.aborted) break;
       let text = '';
       for (const message of messages) {
-        text += `${lineOf(message)}\n`;
+        text += `${lineOf(options.mask.message(message))}\n`;
         if (text.length < PIECE) continue;
         await write(text);
         text = '';
@@ -46,7 +47,7 @@ export async function exportStream(
     }
     file.end();
     await Promise.race([once(file, 'finish'), failed]);
-    job.set({ done, bytes });
+    job.set({ done, bytes, masked: options.mask.names });
     isWhole = !job.signal.aborted;
   } finally {
     file.destroy();

@@ -26,6 +26,7 @@ export class Job {
       error: null,
       problems: [],
       problemCount: 0,
+      masked: [],
       report: null,
       counts: null,
     };

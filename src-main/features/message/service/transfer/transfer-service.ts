@@ -16,6 +16,7 @@ import { transfer as transferPart } from '../../contract/transfer.ts';
 import { messageError } from '../../model/errors.ts';
 import { type TransferJob } from '../../model/transfer.ts';
 import type { PublishService } from '../publish/publish-service.ts';
+import { ExportMask, type KnownSecrets } from '../secret-values.ts';
 import { checkFile } from './check-file.ts';
 import { exportStream } from './export-stream.ts';
 import { importFile } from './import-file.ts';
@@ -37,13 +38,21 @@ export class TransferService {
   readonly #publish: PublishService;
   readonly #dir: string;
   readonly #journal: Journal;
+  readonly #secrets: KnownSecrets;
   #jobs: Job[] = [];
   readonly #list = new Cell<TransferJob[]>([]);
   readonly #playing = new Set<Promise<void>>();
   /** Files that were to be removed while a job was using them. Each is deleted as soon as that job has ended. */
   readonly #unwanted = new Set<string>();
 
-  constructor(options: { target: Target; publish: PublishService; journal: Journal; dir: string }) {
+  constructor(options: {
+    target: Target;
+    publish: PublishService;
+    journal: Journal;
+    dir: string;
+    secrets: KnownSecrets;
+  }) {
+    this.#secrets = options.secrets;
     this.#journal = options.journal;
     this.#target = options.target;
     this.#publish = options.publish;
@@ -103,6 +112,7 @@ export class TransferService {
     subject: string | null;
     from: number | null;
     to: number | null;
+    withSecrets: boolean;
   }) {
     const [wrong] = options.subject === null ? [] : checkSubject(options.subject);
     if (wrong)
@@ -112,6 +122,7 @@ export class TransferService {
       });
     const { account } = this.#target.run;
     const { state } = await this.#info(options.stream);
+    const mask = new ExportMask(options.withSecrets ? [] : await this.#secrets());
     const from = Math.max(options.from ?? 0, state.first_seq, 1);
     const to = Math.min(options.to ?? Infinity, state.last_seq);
     const stamp = new Date().toISOString().replaceAll(/[-:]/g, '').replace('T', '-').slice(0, 15);
@@ -125,7 +136,7 @@ export class TransferService {
       job.set({ total: isWhole ? state.messages : null });
       await exportStream(
         account,
-        { stream: options.stream, subject: options.subject, from, to, format: options.format, path },
+        { stream: options.stream, subject: options.subject, from, to, format: options.format, path, mask },
         job,
       );
     });

@@ -13,11 +13,10 @@ import { projectError } from '../../model/errors.ts';
 import type { MockEntry, RunningMock } from '../../model/mock/mock.ts';
 import { textOfKind } from '../files-of-kind.ts';
 import { FolderFiles } from '../folder-files.ts';
+import type { HiddenValues } from '../request/hidden-values.ts';
 import type { NamedSubject } from '../request/known-subjects.ts';
 import type { SecretMask } from '../request/mask-secrets.ts';
-import { projectSecrets } from '../request/project-secrets.ts';
 import { nameIn, versionOf, yamlFilesIn } from '../request/request-files.ts';
-import { Secrets } from '../request/secrets.ts';
 import { folderCell } from '../watch-project.ts';
 import { LiveMock } from './live-mock.ts';
 import { parseMock } from './parse-mock.ts';
@@ -53,9 +52,9 @@ export class MockService {
   readonly #running = new Cell<RunningMock[]>([]);
   readonly #mocks = new Map<string, { mock: LiveMock; unwatch: () => void }>();
 
-  constructor(workspace: string, target: Target, mask: SecretMask) {
+  constructor(workspace: string, target: Target, hidden: HiddenValues) {
     this.#target = target;
-    this.#mask = mask;
+    this.#mask = hidden.mask;
     this.#folder = new FolderFiles(workspace, 'mocks');
     this.#files = folderCell<ValueOf<'mock.files'>>({ folder: '', files: [] }, workspace, 'mocks', () => this.#poll());
     const all = () => [...this.#mocks.values()].map(({ mock }) => mock);
@@ -76,13 +75,12 @@ export class MockService {
       },
       'mock.start': async ({ name, text, from }, caller) => {
         // Mask the project's secrets, because requests from the user's own programs can contain them too.
-        mask.add(await projectSecrets(workspace, new Secrets(workspace)));
+        await hidden.addProject();
         const id = await this.#start(name, text, from);
         endWithCaller(caller, () => this.#stop(id));
         return { id };
       },
       'mock.reload': ({ id, text }) => this.#mocks.get(id)?.mock.reload(text),
-      'mock.hide': ({ secrets }) => mask.add(secrets),
       'mock.stop': ({ id }) => this.#stop(id),
     });
   }

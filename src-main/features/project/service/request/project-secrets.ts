@@ -5,20 +5,28 @@ import { folderOf, projectOf } from '../project-folders.ts';
 import { readRequestText, yamlFilesIn } from './request-files.ts';
 import type { Secrets } from './secrets.ts';
 
+/** The values of fields, by NAME. */
+export interface FieldValues {
+  env: Record<string, string>;
+  secret: Record<string, string>;
+}
+
 /**
  * Reads the values of all `{{secret.NAME}}` and `{{env.NAME}}` in the requests, initial messages and environments of a
  * workspace, in order to mask them.
  */
-export async function projectSecrets(workspace: string, secrets: Pick<Secrets, 'env' | 'read'>): Promise<string[]> {
+export async function projectSecrets(workspace: string, secrets: Pick<Secrets, 'env' | 'read'>): Promise<FieldValues> {
   const project = projectOf(workspace);
   const first = project?.messages.map((name) => join(project.folder, name)) ?? [];
   const files = [...first, ...[folderOf(workspace, 'requests'), ...first].flatMap(yamlFilesIn)];
   const text = [JSON.stringify(project?.environments ?? {}), ...files.map(textOrNothing)].join('\n');
-  const values = [
-    ...fieldNamesIn(text, 'env').map((name) => secrets.env[name]),
-    ...(await Promise.all(fieldNamesIn(text, 'secret').map((name) => secrets.read(name)))),
-  ];
-  return values.filter((value) => typeof value === 'string');
+  const values: FieldValues = { env: {}, secret: {} };
+  for (const kind of ['env', 'secret'] as const)
+    for (const name of fieldNamesIn(text, kind)) {
+      const value = kind === 'env' ? secrets.env[name] : await secrets.read(name);
+      if (typeof value === 'string') values[kind][name] = value;
+    }
+  return values;
 }
 
 function textOrNothing(path: string): string {

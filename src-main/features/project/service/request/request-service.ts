@@ -15,7 +15,9 @@ import { OutsideValues } from '../outside/outside-values.ts';
 import { environmentOf, projectOf } from '../project-folders.ts';
 import { folderCell } from '../watch-project.ts';
 import { completeRequest } from './complete-request.ts';
+import type { HiddenValues } from './hidden-values.ts';
 import { knownSubjects, type NamedSubject } from './known-subjects.ts';
+import { SecretMask } from './mask-secrets.ts';
 import { parseRequest, parseRequests, requireValid } from './parse-request.ts';
 import { nameIn, versionOf, yamlFilesIn } from './request-files.ts';
 import { RequestHistory, shortenedRun } from './request-history.ts';
@@ -30,6 +32,7 @@ type Files = ValueOf<'request.files'>;
 const NOT_LOADED: Files = { folder: '', files: [], environments: [], change: 0 };
 
 interface RequestServiceOptions {
+  hidden: HiddenValues;
   workspace: string;
   /** The folder for this target's own data, such as its request history. */
   root: string;
@@ -55,7 +58,7 @@ export class RequestService {
   readonly #outcomes = new Map<string, Cell<RequestOutcome[]>>();
   #change = 0;
 
-  constructor({ workspace, root, host, schemas, served, services }: RequestServiceOptions) {
+  constructor({ workspace, root, host, schemas, served, services, hidden }: RequestServiceOptions) {
     this.#workspace = workspace;
     this.#host = host;
     this.#folder = new FolderFiles(workspace, 'requests');
@@ -94,8 +97,11 @@ export class RequestService {
         }),
       'request.keepSecret': async ({ name, secret }) => {
         await this.#secrets.write(name, secret);
-        if (secret !== null) await host.call('mock.hide', { secrets: [secret] });
+        if (secret !== null) hidden.add({ env: {}, secret: { [name]: secret } });
       },
+      'request.hide': (values) => hidden.add(values),
+      'request.withoutSecrets': async (value) =>
+        new SecretMask((await hidden.secrets()).map((secret) => secret.value)).inside(value),
       'request.run': async ({ path, text, environment, callOf }) => {
         const outcome = await this.#run(path, requireValid(path, text), environment ?? undefined, {
           checkByService: callOf && ((subject, body) => services.check({ ...callOf, subject }, body)),

@@ -4,6 +4,7 @@ import { Filler, type FillProblem } from '../../model/request/fill-in.ts';
 import { textOf } from '../../model/request/json-value.ts';
 import type { RequestFile, Variables } from '../../model/request/request-file.ts';
 import { fieldNamesIn } from '../../model/request/secret-fields.ts';
+import type { FieldValues } from './project-secrets.ts';
 import type { Secrets } from './secrets.ts';
 
 const SOURCES = { env: 'the environment variable ', secret: 'the secret ' };
@@ -70,6 +71,17 @@ export interface VariableSources {
 export function outsideSourcesOf(file: RequestFile): string[] {
   const { text } = usedVariablesOf(file, {});
   return (['env', 'secret'] as const).flatMap((kind) => fieldNamesIn(text, kind).map((name) => SOURCES[kind] + name));
+}
+
+/** Sorts values that are keyed by their source into variables and secrets. */
+export function byField(hidden: ReadonlyMap<string, string>): FieldValues {
+  const of = (prefix: string) =>
+    Object.fromEntries(
+      [...hidden].flatMap(([source, value]) =>
+        source.startsWith(prefix) ? [[source.slice(prefix.length), value]] : [],
+      ),
+    );
+  return { env: of(SOURCES.env), secret: of(SOURCES.secret) };
 }
 
 /** Returns each NAME that a request reads with `{{env.NAME}}` or `{{secret.NAME}}`. */

@@ -34,7 +34,7 @@ import { SecretMask } from './mask-secrets.ts';
 import { maskedStep } from './mask-step.ts';
 import { textIn } from './payload-text.ts';
 import { readBeside } from './request-files.ts';
-import { variablesOf, type VariableSources } from './request-variables.ts';
+import { byField, variablesOf, type VariableSources } from './request-variables.ts';
 
 export interface RunOptions extends VariableSources {
   /** The host of the target that the request is sent to. */
@@ -138,7 +138,7 @@ async function runStep(
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
     failure = NOT_SENT;
     recordOutsideValues(draft, options);
-    if (options.hidden.size > 0) await options.host.call('mock.hide', { secrets: [...options.hidden.values()] });
+    if (options.hidden.size > 0) await options.host.call('request.hide', byField(options.hidden));
     // The ack of a stream must not change how long `answers: 0` waits for a service.
     const moreRepliesMs = expect?.answers === 0 ? draft.timeoutMs : (expect?.eventually ?? EVENTUALLY_MS);
     const counting = expect?.answers === undefined ? {} : { moreRepliesMs };
