@@ -1,7 +1,10 @@
 import { commandError } from '#domain/command-errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import type { Cli } from './cli.ts';
+import { terminalLine } from './format/style.ts';
 import type { Lab } from './lab.ts';
+
+const NO_UNDO = 'You cannot undo this.';
 
 /** The data that a command deletes permanently. */
 interface Loss {
@@ -42,21 +45,28 @@ export function requireLossConfirmed({ out }: Cli, { name, effect }: Loss, confi
 export async function confirmDeletion(cli: Cli, { name, effect }: Loss, confirm: string | undefined): Promise<void> {
   if (confirm === name) return;
   if (confirm !== undefined) throw commandError('confirmation-mismatch', { expected: name });
-  const warning = `${effect} You cannot undo this.`;
-  if (!isInteractive(cli)) return cli.out.remark(warning);
-  if (await askYes(cli, `${warning} Continue?`)) return;
-  throw commandError('not-allowed', { reason: 'you did not answer yes', wayOut: 'Nothing was changed.' });
+  await confirmEffects(cli, [effect, NO_UNDO]);
 }
 
 /**
- * Call this before deleting or purging a stream. If Jetlab cannot take a snapshot for undoing that, this prints the
- * reason, and asks an interactive user to confirm once more.
+ * Call this before deleting or purging a stream. It names the copies that this breaks, and the reason if Jetlab cannot
+ * take a snapshot for an undo. It then asks an interactive user to confirm once more.
  */
-export async function confirmWithoutSnapshot(lab: Lab, cli: Cli, loss: InputOf<'stream.losses'>): Promise<void> {
+export async function confirmStreamLoss(lab: Lab, cli: Cli, loss: InputOf<'stream.losses'>): Promise<void> {
   // Errors are ignored here, because the deletion itself reports what is wrong with the stream.
   const losses = await lab.host.call('stream.losses', loss).catch(() => null);
-  if (losses?.undo.can !== 'no-undo' || losses.messages === 0) return;
-  await confirmDeletion(cli, { name: loss.name, effect: losses.undo.reason }, undefined);
+  if (losses === null) return;
+  const { undo, messages, copies } = losses;
+  const isFinal = undo.can === 'no-undo' && messages !== 0;
+  await confirmEffects(cli, [...copies, ...(isFinal ? [undo.reason, NO_UNDO] : [])]);
+}
+
+/** Names effects before they happen, and asks an interactive user. @throws JetlabError `not-allowed` */
+export async function confirmEffects(cli: Cli, effects: readonly string[]): Promise<void> {
+  if (effects.length === 0) return;
+  if (!isInteractive(cli)) return cli.out.remark(effects.join(' '));
+  if (await askYes(cli, `${effects.join(' ')} Continue?`)) return;
+  throw commandError('not-allowed', { reason: 'you did not answer yes', wayOut: 'Nothing was changed.' });
 }
 
 /**
@@ -79,7 +89,7 @@ async function readAnswer(question: string): Promise<string> {
   // Imported lazily, because commands that must start quickly load this file too.
   const { createInterface } = await import('node:readline');
   const lines = createInterface({ input: process.stdin, terminal: false });
-  process.stderr.write(question);
+  process.stderr.write(terminalLine(question));
   try {
     return await new Promise((resolve) => lines.once('line', resolve).once('close', () => resolve('')));
   } finally {

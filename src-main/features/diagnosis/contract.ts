@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { StreamSequence } from '#features/message/model/message.ts';
 import { command } from '#platform/protocol/contract.ts';
 import { WatchTime } from './model/asset.ts';
+import { CopyState } from './model/copy-state.ts';
 import { DiagnosisCase } from './model/diagnosis-case.ts';
 import { Verdict } from './model/finding.ts';
 import { Retention } from './model/retention/retention.ts';
@@ -24,6 +25,8 @@ export const diagnosis = {
     input: z.object({ stream: z.string(), seq: StreamSequence }),
     output: Retention,
   }),
+  /** Compares a stream with each origin that it mirrors or sources. */
+  'doctor.copies': command({ effect: 'read', input: z.object({ stream: z.string() }), output: z.array(CopyState) }),
   /** The servers' raw facts about a consumer or a publish, to be diagnosed here or on another machine. */
   'doctor.case': command({ effect: 'read', input: z.union([OnConsumer, OnPublish]), output: DiagnosisCase }),
   /** Diagnoses such facts, with ways out that fit these servers and this login. */

@@ -34,7 +34,7 @@ export const object = {
   'object.updateBucket': command({
     effect: 'write',
     input: ObjectBucketDraft,
-    output: z.object({ bucket: z.string() }),
+    output: z.object({ bucket: z.string(), snapshot: z.string().nullable() }),
   }),
   'object.removeBucket': command({
     effect: 'write',

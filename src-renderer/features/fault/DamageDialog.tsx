@@ -53,8 +53,9 @@ export function DamageDialog({ node, streams, host, onClose }: DamageDialogProps
       onClose={onClose}
     >
       <p>
-        {effects[how]} You cannot undo this. If the stream has other replicas, the server repairs the damage from them
-        when {node} starts. With one replica, messages are lost.
+        {effects[how]} You cannot undo this. The server may not notice the damage, above all after a graceful stop:{' '}
+        {node} then counts as up to date, and cannot deliver the message. What it notices at its start, it repairs from
+        other replicas. With one replica, messages are lost.
       </p>
       <Field label="Stream">
         {(ids) => (

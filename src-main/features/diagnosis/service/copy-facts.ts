@@ -66,7 +66,10 @@ async function compared(account: Servers, copy: StreamDetail, from: StreamSource
     first_seq,
     last_seq,
     subjects: storedSubjects(reported.config, new Map()),
-    ...(Date.parse(reported.created) > Date.parse(copy.created) && { isYounger: true }),
+    ...(Date.parse(reported.created) > Date.parse(copy.created) && {
+      isYounger: true,
+      createdAt: Date.parse(reported.created),
+    }),
   };
   const now = Date.parse(String(info['ts'])) || Date.now();
   const origin = { from, reported, state: told, now };

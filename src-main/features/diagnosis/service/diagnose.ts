@@ -1,8 +1,10 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
+import { readStream } from '#features/stream/service/read-stream.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { cuttingOff, withFaults } from '../model/active-faults.ts';
 import { judgeCase } from '../model/case-file.ts';
+import { copyState, type CopyState } from '../model/copy-state.ts';
 import type { DiagnosisCase } from '../model/diagnosis-case.ts';
 import type { Verdict } from '../model/finding.ts';
 import { requirePossibleStream } from '../model/possible-stream.ts';
@@ -10,6 +12,7 @@ import { isAway, noLeaderFor } from '../model/replicas.ts';
 import { explainRetention } from '../model/retention/explain-retention.ts';
 import type { Retention } from '../model/retention/retention.ts';
 import { consumerCase } from './consumer-case.ts';
+import { copyFacts } from './copy-facts.ts';
 import { withDeletion } from './deleted-stream.ts';
 import { fitToAccount } from './fit-to-account.ts';
 import { fitToLogin } from './fit-to-login.ts';
@@ -34,6 +37,12 @@ export async function readCase(sources: Sources, question: Question): Promise<Di
 /** Reads the facts about a consumer or a publish, and applies the rules to them. */
 export async function diagnose(sources: Sources, question: Question): Promise<Verdict> {
   return judgeOnServers(sources, await readCase(sources, question));
+}
+
+export async function compareCopies({ target }: Sources, stream: string): Promise<CopyState[]> {
+  const { account } = target.run;
+  const detail = await readStream(account, stream);
+  return (await copyFacts(account, detail)).map((copy) => copyState(detail, copy));
 }
 
 /** Applies the rules to a case, and fits the ways out to the faults, the account and the login of its servers. */

@@ -11,6 +11,7 @@ export function serveDiagnosis(sources: Sources): Served<typeof diagnosis> {
     'doctor.consumer': async (question) => (await rules()).diagnose(sources, question),
     'doctor.publish': async (question) => (await rules()).diagnose(sources, question),
     'doctor.message': async (message) => (await rules()).explainMessage(sources, message),
+    'doctor.copies': async ({ stream }) => (await rules()).compareCopies(sources, stream),
     'doctor.case': async (question) => (await rules()).readCase(sources, question),
     'doctor.judge': async (found) => (await rules()).judgeOnServers(sources, found),
   });

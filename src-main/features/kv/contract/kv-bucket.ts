@@ -21,7 +21,11 @@ export const kvBucket = {
     input: KvBucketDraft,
     output: z.object({ bucket, leader: NodeName.nullable() }),
   }),
-  'kv.updateBucket': command({ effect: 'write', input: KvBucketDraft, output: z.object({ bucket }) }),
+  'kv.updateBucket': command({
+    effect: 'write',
+    input: KvBucketDraft,
+    output: z.object({ bucket, snapshot: z.string().nullable() }),
+  }),
   /** Deletes a bucket. `confirm` must be its name. Returns how much data was deleted. */
   'kv.removeBucket': command({
     effect: 'write',

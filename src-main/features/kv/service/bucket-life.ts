@@ -2,9 +2,11 @@ import { isJetlabError } from '#domain/errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { natsError } from '#domain/nats-errors.ts';
+import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { bucketChanges, updatedStream } from '#features/bucket/model/bucket-changes.ts';
 import { checkBucket } from '#features/bucket/model/check-bucket.ts';
 import { requireMetaQuorum } from '#features/stream/service/meta-quorum.ts';
+import type { SnapshotService } from '#features/stream/service/snapshot/snapshot-service.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
 import { kvStreamConfig, type KvBucketDraft } from '../model/kv-config.ts';
@@ -64,19 +66,23 @@ async function refuseExisting(account: AccountSession, draft: KvBucketDraft): Pr
  *
  * @throws JetlabError `bucket-not-found`, `edit-refused`, `invalid-config`
  */
-export async function updateBucket(account: AccountSession, draft: KvBucketDraft, servers: number): Promise<void> {
+export async function updateBucket(
+  account: AccountSession,
+  snapshots: Pick<SnapshotService, 'updateWithSnapshot'>,
+  draft: KvBucketDraft,
+  servers: number,
+): Promise<string | null> {
   const { raw, draft: now } = await readConfig(account, draft.bucket);
   const changes = bucketChanges(kvKind, now, draft);
-  if (changes.length === 0) return;
+  if (changes.length === 0) return null;
   const reasons = changes.flatMap(({ refused }) => (refused === undefined ? [] : [refused]));
   if (reasons.length > 0) throw kvError('edit-refused', { bucket: draft.bucket, reasons });
   refuseErrors(draft, servers);
   const stream = kvStreamName(draft.bucket);
-  await account.api.updateStream(stream, updatedStream(kvKind, raw, now, draft), {
-    request: `the change of ${draft.bucket}`,
-    stream,
-    timeoutMs: TIMEOUT_MS,
-  });
+  const next = updatedStream(kvKind, raw, now, draft);
+  const context = { request: `the change of ${draft.bucket}`, stream, timeoutMs: TIMEOUT_MS };
+  const update = () => account.api.updateStream(stream, next, context);
+  return (await snapshots.updateWithSnapshot(StreamConfig.parse(next), update)).snapshot;
 }
 
 /** Throws if the server or other clients would refuse the draft. Call it before sending the draft. */

@@ -8,6 +8,7 @@ import { listBuckets } from '#features/bucket/service/bucket-figures.ts';
 import { BucketTracker } from '#features/bucket/service/bucket-tracker.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { withTimeline, noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
+import type { KnownSecrets } from '#features/message/service/secret-values.ts';
 import { settledMeta } from '#features/stream/service/meta-quorum.ts';
 import { removeStream } from '#features/stream/service/remove-stream.ts';
 import type { SnapshotService } from '#features/stream/service/snapshot/snapshot-service.ts';
@@ -43,7 +44,7 @@ export class KvService {
   readonly served: Served<typeof kvBucket & typeof kvKey & typeof kvBulk & typeof kvCompare>;
   readonly #target: Target;
   readonly #listener: ActionListener;
-  readonly #snapshots: Pick<SnapshotService, 'deleteWithSnapshot'>;
+  readonly #snapshots: Pick<SnapshotService, 'deleteWithSnapshot' | 'updateWithSnapshot'>;
   readonly #buckets: BucketTracker<KvBucketSummary>;
   readonly #tools: KeyTools;
   readonly #uploads = new Uploads();
@@ -55,11 +56,12 @@ export class KvService {
    */
   constructor(options: {
     target: Target;
-    snapshots: Pick<SnapshotService, 'deleteWithSnapshot'>;
+    snapshots: Pick<SnapshotService, 'deleteWithSnapshot' | 'updateWithSnapshot'>;
     /** Opens the target with this connection id; `null` opens the lab. */
     open(targetId: ConnectionId | null): Promise<OpenedTarget>;
     /** The entry file of the worker thread that parses long import files. */
     importWorker: string;
+    secrets: KnownSecrets;
     listener?: ActionListener;
   }) {
     this.#target = options.target;
@@ -81,6 +83,7 @@ export class KvService {
       uploads: this.#uploads,
       undoBuffer: this.#undoBuffer,
       importWorker: options.importWorker,
+      secrets: options.secrets,
       listener: this.#listener,
     });
     options.target.beforeStop(() => this.#bulk.close());
@@ -110,9 +113,10 @@ export class KvService {
         return created;
       },
       'kv.updateBucket': async (draft) => {
-        await updateBucket(this.#target.run.account, draft, this.#target.status.nodes.length);
+        const { run, status } = this.#target;
+        const snapshot = await updateBucket(run.account, this.#snapshots, draft, status.nodes.length);
         this.#target.runOrNull?.pollNow();
-        return { bucket: draft.bucket };
+        return { bucket: draft.bucket, snapshot };
       },
       'kv.removeBucket': async ({ bucket, confirm }, { actor }) => {
         requireConfirmed(confirm, bucket);

@@ -1,8 +1,9 @@
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { natsError } from '#domain/nats-errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { bucketChanges, streamFieldOf, updatedStream } from '#features/bucket/model/bucket-changes.ts';
 import { listBuckets } from '#features/bucket/service/bucket-figures.ts';
+import type { SnapshotService } from '#features/stream/service/snapshot/snapshot-service.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { objectError } from '../model/errors.ts';
@@ -65,7 +66,11 @@ export async function createBucket(account: AccountSession, draft: ObjectBucketD
  *
  * @throws JetlabError `field-not-editable`, `stream-not-found`, `invalid-config` …
  */
-export async function updateBucket(account: AccountSession, draft: ObjectBucketDraft): Promise<void> {
+export async function updateBucket(
+  account: AccountSession,
+  snapshots: Pick<SnapshotService, 'updateWithSnapshot'>,
+  draft: ObjectBucketDraft,
+): Promise<string | null> {
   const { bucket } = draft;
   const stream = streamOf(bucket);
   const context = { request: `the update of ${bucket}`, stream, timeoutMs: CHANGE_MS };
@@ -75,7 +80,9 @@ export async function updateBucket(account: AccountSession, draft: ObjectBucketD
     .map(({ field }) => field)
     .filter((field) => streamFieldOf(objectKind, field).editable === 'no');
   if (fixed.length > 0) throw objectError('field-not-editable', { bucket, fields: fixed });
-  await account.api.updateStream(stream, updatedStream(objectKind, config, now, draft), context);
+  const next = updatedStream(objectKind, config, now, draft);
+  const update = () => account.api.updateStream(stream, next, context);
+  return (await snapshots.updateWithSnapshot(StreamConfig.parse(next), update)).snapshot;
 }
 
 /** Seals the bucket permanently. @throws JetlabError `stream-not-found` … */

@@ -42,7 +42,7 @@ const SWEEP_TRIES = 3;
 export class ObjectService {
   readonly served: Served<typeof objectPart>;
   readonly #target: Target;
-  readonly #snapshots: Pick<SnapshotService, 'deleteWithSnapshot'>;
+  readonly #snapshots: Pick<SnapshotService, 'deleteWithSnapshot' | 'updateWithSnapshot'>;
   readonly #tracker = new TransferTracker();
   readonly #uploads: Uploads;
   readonly #jobs: ObjectJobs;
@@ -58,7 +58,7 @@ export class ObjectService {
     target: Target;
     store: TargetStore;
     journal: Journal;
-    snapshots: Pick<SnapshotService, 'deleteWithSnapshot'>;
+    snapshots: Pick<SnapshotService, 'deleteWithSnapshot' | 'updateWithSnapshot'>;
   }) {
     this.#target = options.target;
     this.#snapshots = options.snapshots;
@@ -93,9 +93,9 @@ export class ObjectService {
         return { bucket: draft.bucket };
       },
       'object.updateBucket': async (draft) => {
-        await updateBucket(this.#account, draft);
+        const snapshot = await updateBucket(this.#account, this.#snapshots, draft);
         this.#target.runOrNull?.pollNow();
-        return { bucket: draft.bucket };
+        return { bucket: draft.bucket, snapshot };
       },
       'object.removeBucket': async ({ bucket, confirm }) => {
         requireConfirmed(confirm, bucket);

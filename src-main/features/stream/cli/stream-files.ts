@@ -2,13 +2,14 @@ import { resolve } from 'node:path';
 import { Option, type Command } from 'commander';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { confirmWithoutSnapshot } from '#cli/confirm-loss.ts';
+import { confirmEffects, confirmStreamLoss } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatCountOf } from '#domain/text/count.ts';
+import { visibleJson } from '#domain/text/visible-text.ts';
 import { codeLanguages, streamCode, type CodeLanguage } from '#features/codegen/model/config/index.ts';
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
 import { assignedFields } from '#features/config/cli/config-options.ts';
@@ -19,7 +20,6 @@ import {
   streamFields,
 } from '#features/config/model/stream/index.ts';
 import { streamError } from '../model/errors.ts';
-import { isRefusal } from '../model/refusal.ts';
 import { describeRepeats } from '../model/restored.ts';
 import type { StreamDetail } from '../model/stream.ts';
 import { readConfigFile } from './config-file.ts';
@@ -40,7 +40,7 @@ export function addStreamFileCommands(stream: Command, cli: () => Cli): void {
         const detail = await lab.host.call('stream.get', { name });
         const to = await lab.host.call('site.help', null);
         const code = options.as === undefined ? null : streamCode(detail.config, options.as, to);
-        cli().out.answer(code ?? detail, () => code?.text.trimEnd() ?? JSON.stringify(detail, null, 2));
+        cli().out.document(code ?? detail, code?.text ?? visibleJson(JSON.stringify(detail, null, 2)));
       }),
     );
   stream
@@ -80,7 +80,7 @@ export function addStreamFileCommands(stream: Command, cli: () => Cli): void {
     .action(
       (name: string, { confirm, ...purge }: { confirm: string; subject?: string; before?: number; keep?: number }) =>
         withLab(cli(), async (lab) => {
-          if (confirm === name) await confirmWithoutSnapshot(lab, cli(), { name, what: { kind: 'purge', purge } });
+          if (confirm === name) await confirmStreamLoss(lab, cli(), { name, what: { kind: 'purge', purge } });
           const purged = await lab.host.call('stream.purge', { name, confirm, purge });
           const undo =
             purged.snapshot === null
@@ -115,11 +115,10 @@ export function addStreamFileCommands(stream: Command, cli: () => Cli): void {
     .option('--as <name>', 'restore the stream under this name')
     .action((folder: string, options: { as?: string }) =>
       withLab(cli(), async (lab) => {
+        const [from, as] = [{ folder: resolve(folder) }, options.as ?? null];
+        await confirmEffects(cli(), await lab.host.call('stream.brokenCopies', { from, name: as }));
         const interrupted = cli().interrupt.requested();
-        const { id, name } = await lab.host.call('stream.restore', {
-          folder: resolve(folder),
-          name: options.as ?? null,
-        });
+        const { id, name } = await lab.host.call('stream.restore', { ...from, name: as });
         const done = await ended(lab, cli(), id, interrupted);
         if (done === null) return;
         cli().out.answer({ name, ...done }, () => [
@@ -136,7 +135,7 @@ export function languageOption(): Option {
 }
 
 /**
- * Updates a stream, and first takes a snapshot if the change deletes messages. Two kinds of change need the stream's
+ * Updates a stream. Two kinds of change need the stream's
  * name in `confirm`: one that locks the stream for good, such as sealing it, and one that deletes messages when no
  * snapshot is possible.
  */
@@ -159,15 +158,12 @@ async function update(
   };
   if (changes.some(({ kind }) => kind === 'locks')) requireConfirmed();
   const deletes = changes.some(({ kind }) => kind === 'deletes');
-  const snapshot = deletes ? (await lab.host.call('stream.snapshotBeforeUpdate', { name })).snapshot : null;
-  if (deletes && snapshot === null) requireConfirmed();
-  const detail = await lab.host
-    .call('stream.update', { config, revision: now.revision })
-    .catch(async (error: unknown) => {
-      if (snapshot !== null && isRefusal(error))
-        await lab.host.call('snapshot.forget', { id: snapshot }).catch(() => undefined);
-      throw error;
-    });
+  if (
+    deletes &&
+    (await lab.host.call('stream.losses', { name, what: { kind: 'purge', purge: {} } })).undo.can !== 'undo'
+  )
+    requireConfirmed();
+  const { snapshot, ...detail } = await lab.host.call('stream.update', { config, revision: now.revision });
   const undo = snapshot === null ? '' : ` Undo with: ${shownCommand(cli.site, 'undo', snapshot, '--replace')}`;
   if (effects !== '' && !cli.out.isJson) cli.out.remark(effects + undo);
   const discards = discardOldWarning(now.config, config);

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmWithoutSnapshot } from '#cli/confirm-loss.ts';
+import { confirmStreamLoss } from '#cli/confirm-loss.ts';
 import { withLab } from '#cli/lab.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
@@ -50,7 +50,7 @@ export function streamCommand(stream: Command, cli: () => Cli): void {
     .requiredOption('--confirm <name>', 'repeat the name of the stream to confirm')
     .action((name: string, options: { confirm: string }) =>
       withLab(cli(), async (lab) => {
-        if (options.confirm === name) await confirmWithoutSnapshot(lab, cli(), { name, what: { kind: 'remove' } });
+        if (options.confirm === name) await confirmStreamLoss(lab, cli(), { name, what: { kind: 'remove' } });
         const lost = await lab.host.call('stream.remove', { name, confirm: options.confirm });
         cli().out.answer({ name, ...lost }, () => {
           const undo =

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
-import { confirmDeletion, confirmOption } from '#cli/confirm-loss.ts';
+import { confirmDeletion, confirmEffects, confirmOption } from '#cli/confirm-loss.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
@@ -24,6 +24,11 @@ export function undoCommand(command: Command, cli: () => Cli): void {
           );
           return;
         }
+        // The undo itself reports what is wrong with the snapshot.
+        const copies = await lab.host
+          .call('stream.brokenCopies', { from: { snapshot: id }, name: null })
+          .catch(() => []);
+        await confirmEffects(cli(), copies);
         if (options.replace) await confirmReplacement(lab, cli(), id, options.confirm);
         const undone = await lab.host.call('snapshot.undo', { id, as: null, replace: options.replace === true });
         cli().out.answer(undone, () => [

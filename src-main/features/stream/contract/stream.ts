@@ -52,21 +52,22 @@ export const stream = {
   'stream.configs': command({ effect: 'read', input: z.null(), output: z.array(StreamConfig) }),
   /**
    * Replaces the whole configuration. With `revision`, refuses if another client has changed it since
-   * (`changed-meanwhile`). Without it, overwrites such a change.
+   * (`changed-meanwhile`). Without it, overwrites such a change. Takes a snapshot before it deletes messages.
    */
   'stream.update': command({
     effect: 'write',
     input: z.object({ config: StreamConfig, revision: z.string().nullable() }),
-    output: StreamDetail,
+    output: StreamDetail.extend({ snapshot: z.string().nullable() }),
   }),
-  /**
-   * Takes a snapshot of a stream, and returns its id. Call it before an update that deletes messages. The id is `null`
-   * if the stream is empty, or if Jetlab cannot take a snapshot of it.
-   */
-  'stream.snapshotBeforeUpdate': command({
-    effect: 'write',
-    input: Named,
-    output: z.object({ snapshot: z.string().nullable() }),
+  /** Says what restoring a snapshot or a backup does to the mirrors of the stream and to those that source it. */
+  'stream.brokenCopies': command({
+    effect: 'read',
+    input: z.object({
+      from: z.union([z.object({ snapshot: z.string() }), z.object({ folder: z.string() })]),
+      /** The name for the restored stream; `null` for its own. */
+      name: z.string().nullable(),
+    }),
+    output: z.array(z.string()),
   }),
   /**
    * The progress of a stream that is scaling or moving; otherwise `null`. Updated twice per second while it has a

@@ -30,6 +30,8 @@ export const CopyFacts = z.object({
       earlierSeq: z.number().optional(),
       /** Set if the origin was created after the stream that copies it. */
       isYounger: z.literal(true).optional(),
+      /** When a younger origin was created, in milliseconds since the epoch. */
+      createdAt: z.number().optional(),
       /** Whether the origin has any message that matches the copy's filters; missing if that was not looked up. */
       isMatched: z.boolean().optional(),
       /** The subjects under which the origin stores messages; `null` if unknown. */

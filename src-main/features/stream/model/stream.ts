@@ -118,6 +118,8 @@ export const Losses = z.object({
   consumers: z.number().int().nullable(),
   /** The consumer with the most unprocessed messages (`num_pending + num_ack_pending`), and that count. */
   unprocessed: z.object({ consumer: z.string(), messages: z.number() }).nullable(),
+  /** What a deletion does to the mirrors of the stream and to the streams that source it, in sentences. */
+  copies: z.array(z.string()),
   undo: Undo,
 });
 export type Losses = z.infer<typeof Losses>;

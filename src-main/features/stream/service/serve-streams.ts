@@ -11,7 +11,9 @@ import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
+import { fullPath } from '#platform/workspace/files/full-path.ts';
 import { stream as streamPart } from '../contract/stream.ts';
+import { describeAfterDeletion, describeAfterRestore } from '../model/broken-copies.ts';
 import type { ConsumerSummary } from '../model/consumer.ts';
 import { type Losses, type StreamDetail, type StreamSummary } from '../model/stream.ts';
 import { createStream } from './create-stream.ts';
@@ -23,9 +25,11 @@ import { moveSource } from './move-source.ts';
 import { editFacts } from './own-config.ts';
 import { describeWithoutServer } from './own-config.ts';
 import { purgeStream } from './purge-stream.ts';
+import { readCopiers } from './read-copiers.ts';
 import { readStream, subjectCounts } from './read-stream.ts';
 import { removeStream } from './remove-stream.ts';
 import { requireAssetName, requireStreamUp, whyDown } from './require-up.ts';
+import { readBackup } from './snapshot/backup-folder.ts';
 import type { SnapshotService } from './snapshot/snapshot-service.ts';
 import type { Transfers } from './snapshot/transfers.ts';
 import { streamWithAnyOf } from './stream-names.ts';
@@ -65,6 +69,8 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
   /** The stream's last known figures; `null` if no server has reported any. */
   const lastReported = (name: string) => parts.list().find((item) => item.name === name && !item.untold) ?? null;
 
+  const copiers = (origin: string) => readCopiers(target, origin, () => configsOf(target));
+
   async function lossesOf(name: string, what: Loss): Promise<Losses> {
     const { account } = target.run;
     requireAssetName('stream', name);
@@ -75,9 +81,10 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
     // Only a deletion loses consumers. A purge and a seal keep them.
     const consumers = what.kind === 'remove' ? (detail?.state.consumers ?? known?.consumers ?? null) : 0;
     const unprocessed = what.kind === 'seal' ? null : maxUnprocessed(parts.consumersOf(name));
+    const copies = what.kind === 'remove' ? describeAfterDeletion(name, await copiers(name)) : [];
     // Without a response from the leader, report the counts as unknown. The last polled counts would miss any messages
     // that arrived between that poll and the failure.
-    if (detail === null) return { messages: null, bytes: null, consumers, unprocessed, undo };
+    if (detail === null) return { messages: null, bytes: null, consumers, unprocessed, copies, undo };
     const subject = what.kind === 'purge' ? (what.purge.subject ?? '') : '';
     const counted = subject === '' ? null : await subjectCounts(account, name, subject);
     const matching =
@@ -85,7 +92,7 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
     const before = what.kind === 'purge' && subject === '' ? what.purge.before : undefined;
     const holesBefore = before === undefined ? 0 : await holes(parts, detail, before);
     const messages = lostMessages(what, detail.state, { matching, holesBefore });
-    return { messages, bytes: what.kind === 'seal' ? 0 : detail.state.bytes, consumers, unprocessed, undo };
+    return { messages, bytes: what.kind === 'seal' ? 0 : detail.state.bytes, consumers, unprocessed, copies, undo };
   }
 
   return serve(rest(streamPart), {
@@ -112,13 +119,20 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       const action = { kind: 'stream.update', by: actor, stream: config.name } as const;
       const detail = await parts.runAction(
         action,
-        async () => updateStream(account, config, revision, await settledMeta(target)),
+        () =>
+          snapshots.updateWithSnapshot(config, async () =>
+            updateStream(account, config, revision, await settledMeta(target)),
+          ),
         (updated) => editFacts(revision, updated),
       );
       target.runOrNull?.pollNow();
       return detail;
     },
-    'stream.snapshotBeforeUpdate': async ({ name }) => ({ snapshot: await snapshots.takeBefore(name, 'changed') }),
+    'stream.brokenCopies': async ({ from, name }) => {
+      const { file } = await readBackup('folder' in from ? fullPath(from.folder) : snapshots.folderOf(from.snapshot));
+      const origin = name ?? file.config.name;
+      return describeAfterRestore(origin, Number(file.state['last_seq']) || 0, await copiers(origin));
+    },
     'stream.move': ({ name }) => moveSource(async () => (await readStream(up(name), name)).move),
     'stream.cancelMove': async ({ name }) => {
       requireVersion(target, 'cancelling a move', '2.15.0');

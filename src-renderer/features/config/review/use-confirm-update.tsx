@@ -1,4 +1,5 @@
 import type { PermanentChange } from '#features/config/model/stream/index.ts';
+import { useHost } from '#renderer/host/index.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { useConfirmation } from '#renderer/ui/use-confirmation.tsx';
 
@@ -8,19 +9,27 @@ import { useConfirmation } from '#renderer/ui/use-confirmation.tsx';
  * `dialog`.
  */
 export function useConfirmUpdate() {
+  const host = useHost();
   const { confirm, dialog } = useConfirmation();
-  const confirmUpdate = async (name: string, changes: readonly PermanentChange[]): Promise<boolean> =>
+  const confirmUpdate = async (name: string, changes: readonly PermanentChange[], stream = name): Promise<boolean> => {
     // An update that only enables features loses nothing, so it needs no confirmation.
-    changes.every(({ kind }) => kind === 'enables') ||
-    confirm({
+    if (changes.every(({ kind }) => kind === 'enables')) return true;
+    const isFinal =
+      changes.some(({ kind }) => kind === 'locks') ||
+      (await host.call('stream.losses', { name: stream, what: { kind: 'purge', purge: {} } })).undo.can !== 'undo';
+    return confirm({
       title: `Change ${name}`,
       word: name,
       confirmLabel: `Change ${name}`,
       children: (
-        <Note kind="down" title="You cannot undo this">
+        <Note
+          kind={isFinal ? 'down' : 'late'}
+          title={isFinal ? 'You cannot undo this' : 'Jetlab takes a snapshot first'}
+        >
           {changes.map(({ text }) => text).join(' ')}
         </Note>
       ),
     });
+  };
   return { confirmUpdate, dialog };
 }

@@ -97,7 +97,7 @@ export function EntryPane(props: EntryPaneProps) {
           />
         )}
       </header>
-      <Troubles entry={entry} keyName={keyName} isGone={isGone} />
+      <Troubles entry={entry} keyName={keyName} isGone={isGone} isGuarded={guarded} />
       {entry.reading.at === 'loading' && (
         <div className="stack gap-10 padded">
           <Skeleton width="60%" />
@@ -205,7 +205,8 @@ export function EntryPane(props: EntryPaneProps) {
 }
 
 /** Notes above the value: which server served the read, changes by other clients, and the result of a write. */
-function Troubles({ entry, keyName, isGone }: { entry: EntryState; keyName: string; isGone: boolean }) {
+function Troubles(props: { entry: EntryState; keyName: string; isGone: boolean; isGuarded: boolean }) {
+  const { entry, keyName, isGone, isGuarded } = props;
   const { trouble, base } = entry;
   const source = base ? describeSource(base.source) : null;
   return (
@@ -246,7 +247,9 @@ function Troubles({ entry, keyName, isGone }: { entry: EntryState; keyName: stri
               </Button>
             }
           >
-            Press “Put value” to compare and merge both values. Nothing is overwritten before that.
+            {isGuarded
+              ? 'Press “Put value” to compare and merge both values. Nothing is overwritten before that.'
+              : '“Put value” overwrites that change at once, because the check of the revision is off.'}
           </Note>
         </div>
       )}

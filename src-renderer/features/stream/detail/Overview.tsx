@@ -4,19 +4,19 @@ import { useNow } from '#renderer/state/now.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { consumerPath } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';
-import { Chip } from '#renderer/ui/Chip.tsx';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
-import { count, counted } from '#renderer/ui/figures.ts';
+import { count } from '#renderer/ui/figures.ts';
 import { Meter } from '#renderer/ui/Meter.tsx';
 import { Panel } from '#renderer/ui/Panel.tsx';
 import { formatStorage } from '#renderer/ui/storage-word.ts';
-import { dateAndClock, lasting } from '#renderer/ui/times.ts';
+import { dateAndClock } from '#renderer/ui/times.ts';
 import { replicasOf } from '../list/replica-roles.ts';
 import { ReplicaList } from '../list/ReplicaList.tsx';
 import { formatRetention } from '../list/stream-columns.tsx';
 import { Transfers } from '../snapshots/Transfers.tsx';
+import { CopiesPanel } from './CopiesPanel.tsx';
 import { limitUse } from './limit-use.ts';
 import { MoveProgress } from './MoveProgress.tsx';
 import styles from './Overview.module.css';
@@ -122,30 +122,7 @@ export function Overview({ stream: name }: { stream: string }) {
         </Panel>
       )}
       {detail && (detail.mirror !== null || detail.sources.length > 0) && (
-        <Panel title={detail.mirror === null ? 'Sources' : 'Mirror'}>
-          <ul className={styles.copies}>
-            {[...(detail.mirror === null ? [] : [detail.mirror]), ...detail.sources].map((copy, index) => (
-              <li key={`${copy.name} ${index}`}>
-                <b className="mono">{copy.name}</b>
-                {copy.filter !== null && <span className="mono">{copy.filter}</span>}
-                {copy.error === null ? (
-                  copy.lag > 0 ? (
-                    <Chip kind="late">{counted(copy.lag, 'message')} behind</Chip>
-                  ) : (
-                    <Chip kind="outline" icon="check">
-                      up to date
-                    </Chip>
-                  )
-                ) : (
-                  <Chip kind="down">{copy.error}</Chip>
-                )}
-                <span className="text-3 fs-12">
-                  {copy.activeMs === null ? 'no data yet' : `last active ${lasting(copy.activeMs)} ago`}
-                </span>
-              </li>
-            ))}
-          </ul>
-        </Panel>
+        <CopiesPanel stream={name} isMirror={detail.mirror !== null} />
       )}
       <RegionCopyPanel stream={name} />
       {stream.subjects.length > 1 && (

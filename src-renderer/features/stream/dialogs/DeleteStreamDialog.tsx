@@ -5,7 +5,7 @@ import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';
 import { toast } from '#renderer/ui/toasts.ts';
-import { undoToast } from '../snapshots/undo-toast.ts';
+import { undoToast } from '../snapshots/undo.tsx';
 import { LossesView } from './LossesView.tsx';
 import { useLosses } from './use-losses.ts';
 

@@ -1,6 +1,7 @@
 import type { Losses } from '#features/stream/model/stream.ts';
 import { bytes, count, counted } from '#renderer/ui/figures.ts';
 import { Note } from '#renderer/ui/Note.tsx';
+import { BrokenCopies } from '../snapshots/BrokenCopies.tsx';
 import { formatLoss } from './format-loss.ts';
 
 interface LossesViewProps {
@@ -32,6 +33,7 @@ export function LossesView({ losses, purges }: LossesViewProps) {
           </>
         )}
       </p>
+      <BrokenCopies sentences={losses.copies} />
       {messages === 0 && purges !== undefined ? null : undo.can === 'undo' ? (
         <Note kind="plain" title="You can undo this">
           Jetlab takes a snapshot first ({bytes(undo.bytes)} before compression). It keeps the snapshot for{' '}

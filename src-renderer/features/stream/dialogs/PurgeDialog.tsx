@@ -11,7 +11,7 @@ import { counted } from '#renderer/ui/figures.ts';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
-import { undoToast } from '../snapshots/undo-toast.ts';
+import { undoToast } from '../snapshots/undo.tsx';
 import { LossesView } from './LossesView.tsx';
 import { emptyPurge, purgeCommand, readPurge, type PurgeDraft } from './read-purge.ts';
 import { useLosses } from './use-losses.ts';

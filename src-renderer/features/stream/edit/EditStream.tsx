@@ -25,6 +25,7 @@ import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
 import { useRate } from '../detail/use-rate.ts';
 import { StreamListSkeleton } from '../list/StreamListSkeleton.tsx';
+import { undoToast } from '../snapshots/undo.tsx';
 import { checkContextOf } from '../wizard/check-context.ts';
 import type { StreamStep } from '../wizard/stream-steps.ts';
 import { StreamForm } from '../wizard/StreamForm.tsx';
@@ -54,8 +55,10 @@ export function EditStream({ name }: { name: string }) {
       // Read the state again, because the stream may have received messages since the form was opened.
       const { state: content } = await host.call('stream.get', { name });
       if (!(await confirmUpdate(name, permanentChanges(base, config, content, Date.now())))) return;
-      await host.call('stream.update', { config, revision: detail?.revision ?? null });
-      toast({ tone: 'plain', icon: 'streams', title: `${name} changed` });
+      const { snapshot } = await host.call('stream.update', { config, revision: detail?.revision ?? null });
+      const title = `${name} changed`;
+      if (snapshot === null) toast({ tone: 'plain', icon: 'streams', title });
+      else undoToast({ host, title, snapshot, messages: null });
       navigate(config.num_replicas === base.num_replicas ? back : streamPath(name, 'overview'));
     });
   const bar = (

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useTopic, useWork, type HostClient } from '#renderer/host/index.ts';
+import { useAnswer, useTopic, useWork, type HostClient } from '#renderer/host/index.ts';
 import { SNAPSHOTS } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -7,6 +7,7 @@ import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
+import { BrokenCopies } from './BrokenCopies.tsx';
 
 interface RestoreDialogProps {
   /** The backup's folder; empty if the user must type it. */
@@ -24,6 +25,8 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
   const { isBusy, error, run } = useWork('stream.restore');
   const wanted = name.trim() || stream;
   const isTaken = useTopic('stream.list', null)?.some((item) => item.name === wanted) ?? false;
+  const asked = folder.trim() === '' ? undefined : { from: { folder }, name: name.trim() || null };
+  const copies = useAnswer('stream.brokenCopies', asked, { quietMs: 200 });
   const restore = () =>
     run(async () => {
       await host.call('stream.restore', { folder, name: name.trim() === '' ? null : name.trim() });
@@ -40,7 +43,7 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
           size="lg"
           variant="primary"
           busy={isBusy}
-          isDisabled={folder.trim() === '' || isTaken}
+          isDisabled={asked === undefined || !copies.isCurrent || isTaken}
           onPress={() => void restore()}
         >
           Restore
@@ -60,6 +63,7 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
       >
         {(ids) => <Input {...ids} mono autoFocus={given !== ''} placeholder={stream} value={name} onChange={setName} />}
       </Field>
+      <BrokenCopies sentences={copies.answer ?? []} />
       {error && <ErrorNote error={error} />}
     </Dialog>
   );

@@ -12,32 +12,34 @@ import { HoldButton } from '#renderer/ui/HoldButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
-import { toastRestored } from './undo-toast.ts';
+import { BrokenCopies } from './BrokenCopies.tsx';
+import { toastRestored } from './toast-restored.ts';
 
 interface UndoDialogProps {
   snapshot: Pick<Snapshot, 'id' | 'stream' | 'messages' | 'before'>;
+  /** Whether a stream has the name of the snapshot. */
+  isTaken: boolean;
+  /** What a restore under that name does to mirrors and sources. */
+  copies: readonly string[];
   host: HostClient;
   onClose: () => void;
 }
 
-const choices = [
-  { id: 'replace', label: 'Replace the current stream' },
-  { id: 'as', label: 'Restore with a new name' },
-] as const;
-
-/**
- * Shown when an undo finds that a stream with the snapshot's name exists. Asks whether to replace that stream or to
- * restore under a new name.
- */
-export function UndoDialog({ snapshot, host, onClose }: UndoDialogProps) {
+/** Asks whether to restore a snapshot under its own name or under a new one. */
+export function UndoDialog({ snapshot, isTaken, copies, host, onClose }: UndoDialogProps) {
   const { stream, id } = snapshot;
   const present = useTopic('stream.list', null)?.find((item) => item.name === stream);
-  const [way, setWay] = useState<'replace' | 'as'>('as');
+  const [way, setWay] = useState<'replace' | 'as'>(isTaken ? 'as' : 'replace');
+  const choices = [
+    { id: 'replace', label: isTaken ? 'Replace the current stream' : 'Restore with its name' },
+    { id: 'as', label: 'Restore with a new name' },
+  ] as const;
+  const replaces = isTaken && way === 'replace';
   const [name, setName] = useState(`${stream}_RESTORED`);
   const { isBusy, error, run } = useWork('snapshot.undo');
   const undo = () =>
     run(async () => {
-      const back = await host.call('snapshot.undo', { id, as: way === 'as' ? name : null, replace: way === 'replace' });
+      const back = await host.call('snapshot.undo', { id, as: way === 'as' ? name : null, replace: replaces });
       toastRestored(back);
       onClose();
       navigate(streamPath(back.stream));
@@ -48,7 +50,7 @@ export function UndoDialog({ snapshot, host, onClose }: UndoDialogProps) {
       title={`Restore ${stream}`}
       icon="restart"
       footer={
-        way === 'replace' ? (
+        replaces ? (
           <HoldButton
             label={`Replace ${stream}`}
             hint={`replace ${stream}`}
@@ -64,24 +66,27 @@ export function UndoDialog({ snapshot, host, onClose }: UndoDialogProps) {
       }
     >
       <p>
-        A stream {stream} already exists{present ? `; it has ${counted(present.messages, 'message')}` : ''}. The
-        snapshot has {counted(snapshot.messages, 'message')}.
+        {isTaken &&
+          `A stream ${stream} already exists${present ? `; it has ${counted(present.messages, 'message')}` : ''}. `}
+        The snapshot has {counted(snapshot.messages, 'message')}.
       </p>
       <Field label="What to do">
         {() => <Segmented label="What to do" options={choices} value={way} onChange={setWay} />}
       </Field>
-      {way === 'as' ? (
+      {way === 'as' && (
         <Field
           label="Name"
           help="While another stream uses its subjects, the restored stream receives only messages whose subject is its name."
         >
           {(ids) => <Input {...ids} mono value={name} onChange={setName} />}
         </Field>
-      ) : (
+      )}
+      {replaces && (
         <Note kind="down">
           The current stream {stream} will be deleted{present ? `, with ${counted(present.messages, 'message')}` : ''}.
         </Note>
       )}
+      {way === 'replace' && <BrokenCopies sentences={copies} />}
       {error && <ErrorNote error={error} />}
     </Dialog>
   );

@@ -1,13 +1,7 @@
 import type { Snapshot } from '#features/stream/model/snapshot.ts';
 import { defineAction } from '#renderer/actions/index.ts';
-import { openDialog } from '#renderer/state/dialogs.ts';
-import { streamPath } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
 import { counted } from '#renderer/ui/figures.ts';
-import { lazyPart } from '#renderer/ui/lazy-part.tsx';
-import { toastRestored } from './undo-toast.ts';
-
-const UndoDialog = lazyPart(async () => (await import('./UndoDialog.tsx')).UndoDialog);
+import { restoreSnapshot } from './undo.tsx';
 
 type OnSnapshot = Pick<Snapshot, 'id' | 'stream' | 'messages' | 'before'>;
 
@@ -18,16 +12,7 @@ export const undoSnapshot = defineAction<OnSnapshot>({
   label: 'Undo',
   title: ({ stream, before }) => `Undo: ${stream} ${before}`,
   detail: ({ messages }) => `restores ${counted(messages, 'message')}`,
-  async run(snapshot, { host, world }) {
-    const exists = world.streams?.some((stream) => stream.name === snapshot.stream) ?? false;
-    if (exists) {
-      openDialog((close) => <UndoDialog snapshot={snapshot} host={host} onClose={close} />);
-      return;
-    }
-    const back = await host.call('snapshot.undo', { id: snapshot.id, as: null, replace: false });
-    toastRestored(back);
-    navigate(streamPath(back.stream));
-  },
+  run: ({ id }, { host }) => restoreSnapshot(host, id),
 });
 
 export const forgetSnapshot = defineAction<OnSnapshot>({

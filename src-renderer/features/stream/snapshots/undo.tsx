@@ -1,11 +1,17 @@
+import { isJetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import type { OutputOf } from '#features/contracts.ts';
-import { describeRepeats, EXPIRE_AT_ONCE } from '#features/stream/model/restored.ts';
+import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { HostClient } from '#renderer/host/index.ts';
+import { openDialog } from '#renderer/state/dialogs.ts';
 import { SNAPSHOTS, streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { counted } from '#renderer/ui/figures.ts';
+import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
+import { toastRestored } from './toast-restored.ts';
+
+const UndoDialog = lazyPart(async () => (await import('./UndoDialog.tsx')).UndoDialog);
+const LISTED_MS = 10_000;
 
 interface UndoToast {
   host: HostClient;
@@ -29,21 +35,29 @@ export function undoToast({ host, title, snapshot, messages }: UndoToast): void 
   });
 }
 
-/** Tells the user what an undo has restored. */
-export function toastRestored({ stream, messages, mayExpire, repeats }: OutputOf<'snapshot.undo'>): void {
-  const text = [
-    `It has ${counted(messages, 'message')}.`,
-    ...(mayExpire ? [EXPIRE_AT_ONCE] : []),
-    ...describeRepeats(repeats),
-  ].join(' ');
-  toast({ tone: 'plain', icon: 'restart', title: `${stream} restored`, text });
+/** Restores a snapshot. Asks first if a stream has its name, as after a purge, or if it breaks a mirror or source. */
+export async function restoreSnapshot(host: HostClient, id: string): Promise<void> {
+  const { snapshots } = await whenTopic(host, 'snapshot.list', null, LISTED_MS, 'the snapshots', () => true);
+  const snapshot = snapshots.find((one) => one.id === id);
+  if (snapshot !== undefined) {
+    const [isTaken, copies] = await Promise.all([
+      host.call('stream.get', { name: snapshot.stream }).then(
+        () => true,
+        (error: unknown) => !isJetlabError(error, 'stream-not-found'),
+      ),
+      host.call('stream.brokenCopies', { from: { snapshot: id }, name: null }),
+    ]);
+    if (isTaken || copies.length > 0)
+      return void openDialog((close) => <UndoDialog {...{ snapshot, isTaken, copies, host }} onClose={close} />);
+  }
+  const back = await host.call('snapshot.undo', { id, as: null, replace: false });
+  toastRestored(back);
+  navigate(streamPath(back.stream));
 }
 
 async function undo(host: HostClient, id: string): Promise<void> {
   try {
-    const back = await host.call('snapshot.undo', { id, as: null, replace: false });
-    toastRestored(back);
-    navigate(streamPath(back.stream));
+    await restoreSnapshot(host, id);
   } catch (thrown) {
     const { message, help } = toErrorData(thrown, 'snapshot.undo');
     toast({

@@ -336,8 +336,8 @@ test('the consumer of a work queue is told of jobs on a misspelt subject, also a
 
 test('the snapshot before a lowered limit is among the recent changes', async () => {
   await make('LOWERED', {}, {}, 5);
-  const { snapshot } = await lab.core.call('stream.snapshotBeforeUpdate', { name: 'LOWERED' });
-  await lab.manager.streams.update('LOWERED', { max_msgs: 1 });
+  const { config, revision } = await lab.core.call('stream.get', { name: 'LOWERED' });
+  const { snapshot } = await lab.core.call('stream.update', { config: { ...config, max_msgs: 1 }, revision });
 
   expect(JSON.stringify((await whyStream('LOWERED')).facts)).toContain(`snapshot ${snapshot} with 5 messages`);
 });

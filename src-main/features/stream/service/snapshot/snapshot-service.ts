@@ -2,6 +2,7 @@ import { commandError } from '#domain/command-errors.ts';
 import type { JetlabError } from '#domain/errors.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
+import { permanentChanges } from '#features/config/model/stream/permanent-changes.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
@@ -124,6 +125,15 @@ export class SnapshotService {
     return { ...(await this.forgetIfRefused(snapshot, remove)), snapshot };
   }
 
+  /** Runs the update of a stream to `config`. Takes a snapshot first if that deletes messages, and returns its id too. */
+  async updateWithSnapshot<T extends object>(config: StreamConfig, update: () => Promise<T>) {
+    const now = await this.#read(config.name);
+    const changes = now === null ? [] : permanentChanges(now.config, config, now.state, Date.now());
+    const deletes = changes.some(({ kind }) => kind === 'deletes');
+    const snapshot = deletes ? await this.#take(now, config.name, 'changed') : null;
+    return { ...(await this.forgetIfRefused(snapshot, update)), snapshot };
+  }
+
   /** Whether `takeBefore` could take a snapshot now. */
   async undoFor(stream: string): Promise<Undo> {
     return this.undoOf(await this.#read(stream));
@@ -138,6 +148,10 @@ export class SnapshotService {
   /** The configuration that the stream of a snapshot has after an undo. */
   async configOf(id: string): Promise<StreamConfig> {
     return (await readBackup(this.#store.folder(id))).file.config;
+  }
+
+  folderOf(id: string): string {
+    return this.#store.folder(id);
   }
 
   has(id: string): boolean {
