@@ -1,3 +1,5 @@
+import { visibleText } from './visible-text.ts';
+
 /*
  * Matches the characters that GitHub and CommonMark could read as markup, and that must therefore be escaped. They are
  * escaped as character references such as `&#42;`. A backslash would be shorter, but when Jetlab imports a Markdown
@@ -48,7 +50,7 @@ export function markdownParagraphs(text: string): string {
  * @public for optional features
  */
 export function markdownCode(text: string): string {
-  const line = text.replace(/\s+/g, ' ').replaceAll('|', '\\|');
+  const line = withoutControls(text.replace(/\s+/g, ' ')).replaceAll('|', '\\|');
   const longest = (line.match(/`+/g) ?? []).reduce((max, run) => Math.max(max, run.length), 0);
   const marks = '`'.repeat(longest + 1);
   return longest === 0 ? `\`${line || ' '}\`` : `${marks} ${line} ${marks}`;
@@ -66,7 +68,12 @@ export function unescapeMarkdown(text: string): string {
 }
 
 function inline(text: string): string {
-  return text.replace(INLINE_MARKUP, reference);
+  return withoutControls(text).replace(INLINE_MARKUP, reference);
+}
+
+/** A file is often printed to a terminal. Joiners and the like stay, because emoji and some scripts need them. */
+function withoutControls(text: string): string {
+  return text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, visibleText);
 }
 
 function reference(sign: string): string {

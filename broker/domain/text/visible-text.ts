@@ -26,13 +26,22 @@ export function hasHidden(text: string): boolean {
 }
 
 /**
- * Returns the text with each hidden character replaced by its label in brackets. For single-line places without markup:
+ * Returns the text with each hidden character replaced by its label in brackets. For places without markup:
  * titles, accessible names, announcements.
  */
 export function visibleText(text: string): string {
-  return visibleParts(text)
-    .map((part) => (part.kind === 'text' ? part.text : `[${part.label}]`))
-    .join('');
+  return text.replace(HIDDEN, (found) => `[${describe(found.codePointAt(0) ?? 0).label}]`);
+}
+
+/** Like `visibleText`, and a line feed gets its label too, so that no text can begin a line of its own. */
+export function visibleLine(text: string): string {
+  return visibleText(text).replaceAll('\n', '[LF]');
+}
+
+/** Escapes the hidden characters that `JSON.stringify` leaves as they are. The JSON keeps its value. */
+export function visibleJson(json: string): string {
+  const escape = (unit: string): string => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
+  return json.replace(HIDDEN, (found) => found.split('').map(escape).join(''));
 }
 
 /*

@@ -1,6 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleLine } from '#domain/text/visible-text.ts';
 import { describeTie, type Span, type Trace } from './trace.ts';
 
 /** Deeper spans are not indented further, so that a loop stays readable. */
@@ -97,5 +97,5 @@ function branchesOf(spans: readonly Span[]): string[] {
 }
 
 function oneLine(text: string): string {
-  return visibleText(text).replaceAll(/[\t\n]/g, ' ');
+  return visibleLine(text).replaceAll('\t', ' ');
 }

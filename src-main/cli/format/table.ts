@@ -1,4 +1,4 @@
-import { stripVTControlCharacters } from 'node:util';
+import { widthOf } from './style.ts';
 
 export interface Column {
   title: string;
@@ -8,7 +8,7 @@ export interface Column {
 
 /**
  * Formats rows as a table with a header line. Columns are two spaces apart, and lines have no trailing spaces. Cells
- * may contain colour codes.
+ * may have styles.
  */
 export function table(columns: readonly Column[], rows: readonly (readonly string[])[]): string[] {
   const all = [columns.map((column) => column.title), ...rows];
@@ -25,10 +25,6 @@ export function table(columns: readonly Column[], rows: readonly (readonly strin
 export function facts(pairs: readonly (readonly [string, string])[]): string[] {
   const width = Math.max(...pairs.map(([name]) => widthOf(name)));
   return pairs.map(([name, value]) => `${pad(name, width, 'left')}  ${value}`.trimEnd());
-}
-
-function widthOf(text: string): number {
-  return stripVTControlCharacters(text).length;
 }
 
 function pad(text: string, width: number, align: 'left' | 'right'): string {

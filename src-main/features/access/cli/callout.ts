@@ -65,7 +65,7 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
         const help = await lab.host.call('access.callout', null);
         if (help === null) throw accessError('callout-off', {});
         const text = calloutSample(help);
-        if (file === undefined) return cli().out.answer({ text }, () => text.trimEnd());
+        if (file === undefined) return cli().out.document({ text }, text);
         const path = resolve(file);
         // Overwrites an existing file only if it equals the sample, so that the user's edits are never lost.
         new OutputFile(path, { name: 'this sample', own: { test: (old) => old === text } }).write(text);

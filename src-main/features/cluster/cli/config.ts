@@ -33,12 +33,12 @@ export function configCommand(config: Command, cli: () => Cli): void {
         return withLab(cli(), async (lab) => {
           if (word !== undefined) {
             const whole = await lab.host.call('node.config', { node: await nodeOf(lab, word) });
-            cli().out.answer(whole, () => whole.text.trimEnd());
+            cli().out.document(whole, whole.text);
             return;
           }
           if (text === null) {
             const own = await valueOf(lab, 'lab.ownConfig', null);
-            cli().out.answer({ text: own }, () => own.trimEnd() || 'You have added nothing.');
+            cli().out.document({ text: own }, own.trimEnd() || 'You have added nothing.');
             return;
           }
           const done = await restarting(cli(), confirm, (acceptsLoss) =>

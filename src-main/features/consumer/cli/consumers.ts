@@ -6,6 +6,7 @@ import { withLab, type Lab } from '#cli/lab.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { visibleJson } from '#domain/text/visible-text.ts';
 import { consumerCode, type CodeLanguage } from '#features/codegen/model/config/index.ts';
 import { ARGUMENT_HELP, assignedFields, fieldValues, withFieldOptions } from '#features/config/cli/config-options.ts';
 import {
@@ -61,7 +62,7 @@ export function consumerCommand(consumer: Command, cli: () => Cli): void {
         const detail = await lab.host.call('consumer.get', { stream, name });
         const to = await lab.host.call('site.help', null);
         const code = options.as === undefined ? null : consumerCode(stream, detail.config, options.as, to);
-        cli().out.answer(code ?? detail, () => code?.text.trimEnd() ?? JSON.stringify(detail, null, 2));
+        cli().out.document(code ?? detail, code?.text ?? visibleJson(JSON.stringify(detail, null, 2)));
       }),
     );
   addNextCommand(consumer, cli);

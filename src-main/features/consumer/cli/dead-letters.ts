@@ -150,7 +150,8 @@ function letterLines(letters: readonly DeadLetter[]): string[] {
       letter.stream,
       letter.consumer,
       String(letter.streamSeq),
-      ...[subjectOrFate(letter), whyGivenUp(letter)].map((text) => text.replaceAll(/\p{Cc}/gu, ' ')),
+      subjectOrFate(letter),
+      whyGivenUp(letter),
     ]),
   );
 }

@@ -4,7 +4,6 @@ import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { contentLines, textOf } from '#features/message/cli/format-payload.ts';
 import { consumerError } from '../model/errors.ts';
@@ -125,7 +124,7 @@ function printDelivery({ out }: Cli, delivery: Delivery, needsAck: boolean): voi
   const { streamSeq, subject, attempt, size, payload } = delivery;
   const isCut = Buffer.byteLength(payload, 'base64') < size;
   out.item({ ...delivery, text: textOf(payload) }, (style) => [
-    `${style.strong(String(streamSeq))}  ${visibleText(subject)}  ${style.faint(`delivery ${attempt}, ${needsAck ? OUTCOMES[delivery.state.at] : 'needs no ack'}`)}`,
+    `${style.strong(String(streamSeq))}  ${subject}  ${style.faint(`delivery ${attempt}, ${needsAck ? OUTCOMES[delivery.state.at] : 'needs no ack'}`)}`,
     ...contentLines(delivery, style),
     ...(isCut ? [style.faint(`  This is the beginning of ${formatBytes(size)}.`)] : []),
   ]);

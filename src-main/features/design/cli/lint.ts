@@ -112,7 +112,7 @@ function print(
     const text =
       as === 'sarif' ? JSON.stringify(sarifReport(linted, version), null, 2) : githubLines(linted).join('\n');
     if (out !== undefined) out.write(`${text}\n`);
-    else if (text !== '') cli.out.lines(text);
+    else if (text !== '') cli.out.data(`${text}\n`);
     return;
   }
   const data = linted.map(({ file, parsed, violations, rulesNotRead }) => ({

@@ -8,7 +8,7 @@ import type { OutputFile } from '#cli/output-file.ts';
  * @throws JetlabError `not-allowed`, `file-unwritable`
  */
 export function putText(cli: Cli, text: string, out: OutputFile | undefined, reported: object): void {
-  if (out === undefined) cli.out.answer({ ...reported, text }, () => text.trimEnd());
+  if (out === undefined) cli.out.document({ ...reported, text }, text);
   else {
     out.write(text);
     cli.out.answer({ ...reported, file: out.path }, () => `Wrote ${out.path}.`);

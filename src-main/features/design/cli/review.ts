@@ -3,10 +3,9 @@ import { existsSync } from 'node:fs';
 import { Option, type Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
-import { PLAIN, type Style } from '#cli/format/style.ts';
+import { PLAIN, terminalLine, type Style } from '#cli/format/style.ts';
 import { OutputFile, pageKind } from '#cli/output-file.ts';
 import { fileText } from '#domain/text/file-text.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { emptyDesign, type Design } from '../model/document.ts';
 import { designError } from '../model/errors.ts';
 import { RISKS } from '../model/review/change.ts';
@@ -61,7 +60,7 @@ export function addReviewCommand(design: Command, cli: () => Cli): void {
             ? reviewPage(review, base, head)
             : as === 'markdown'
               ? reviewMarkdown(review, head)
-              : `${reviewLines(review, PLAIN).join('\n')}\n`;
+              : `${reviewLines(review, PLAIN).map(terminalLine).join('\n')}\n`;
         putText(cli(), text, file, review);
       }
       const { breaks, look } = review.counts;
@@ -105,7 +104,7 @@ function reviewLines(review: Review, style: Style): string[] {
         `  ${kind} ${name}, ${what}`,
         `    ${text}${affects.length === 0 ? '' : ` Affects ${affects.join(', ')}.`}`,
       ]);
-    return lines.length === 0 ? [] : [tones[risk](RISK_TITLES[risk]), ...lines.map(visibleText), ''];
+    return lines.length === 0 ? [] : [tones[risk](RISK_TITLES[risk]), ...lines, ''];
   });
   return [...sections, verdictOf(review)];
 }

@@ -2,7 +2,6 @@ import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { applyChange } from '../model/edit/change.ts';
 import { permissionLines, putRoleOfCalls, roleNameOf } from '../model/isolation/role-of-calls.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
@@ -23,16 +22,14 @@ export function addRoleCommand(design: Command, cli: () => Cli): void {
         const written = options.write === true;
         if (written) writeDesignFile(file, read, next);
         const role = next.roles.find((each) => each.name === name);
-        cli().out.answer({ role, calls: used.calls, isWhole: used.isWhole, written }, () =>
-          [
-            `${written ? `Wrote the role ${name} into ${file}` : `The role ${name}`}, from ${formatCountOf(used.calls, 'call')} of ${program}.`,
-            ...permissionLines(used),
-            used.isWhole
-              ? 'Code that did not run may need more.'
-              : 'The log lacks some of its calls, so it may need more.',
-            ...(written ? [] : ['--write puts it into the file.']),
-          ].map(visibleText),
-        );
+        cli().out.answer({ role, calls: used.calls, isWhole: used.isWhole, written }, () => [
+          `${written ? `Wrote the role ${name} into ${file}` : `The role ${name}`}, from ${formatCountOf(used.calls, 'call')} of ${program}.`,
+          ...permissionLines(used),
+          used.isWhole
+            ? 'Code that did not run may need more.'
+            : 'The log lacks some of its calls, so it may need more.',
+          ...(written ? [] : ['--write puts it into the file.']),
+        ]);
       });
     });
 }

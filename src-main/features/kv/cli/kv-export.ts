@@ -5,6 +5,7 @@ import { withLab, type Lab } from '#cli/lab.ts';
 import { OutputFile, type FileKind } from '#cli/output-file.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
+import { describeMasked, WITH_SECRETS } from '#features/message/model/masked-secrets.ts';
 import { EXPORT_FORMATS } from '../model/import-format.ts';
 import type { KvExportFormat } from '../model/kv-bulk.ts';
 
@@ -19,11 +20,12 @@ export function addKvExportCommand(kv: Command, cli: () => Cli): void {
     )
     .option('--history', 'all revisions and delete markers (ndjson)')
     .option('-o, --output <file>', 'write to a file')
+    .option(...WITH_SECRETS)
     .action(
       (
         bucket: string,
         pattern: string | undefined,
-        options: { format: KvExportFormat; history?: boolean; output?: string },
+        options: { format: KvExportFormat; history?: boolean; withSecrets?: boolean; output?: string },
       ) => {
         const file = OutputFile.optional(options.output, kindOf(options.format));
         return withLab(cli(), (lab) => exportKeys(lab, cli(), bucket, pattern ?? '>', { ...options, file }));
@@ -46,18 +48,21 @@ async function exportKeys(
   cli: Cli,
   bucket: string,
   pattern: string,
-  options: { format: KvExportFormat; history?: boolean; file: OutputFile | undefined },
+  options: { format: KvExportFormat; history?: boolean; withSecrets?: boolean; file: OutputFile | undefined },
 ): Promise<void> {
   const { file } = options;
   const parts: string[] = [];
-  const write = (text: string) => (file === undefined ? void process.stdout.write(text) : void parts.push(text));
+  const write = (text: string) => (file === undefined ? void cli.out.data(text) : void parts.push(text));
   const history = options.history === true && options.format === 'ndjson';
-  const last = await followUntil(lab, 'kv.export', { bucket, pattern, format: options.format, history }, (part) => {
+  const query = { bucket, pattern, format: options.format, history, withSecrets: options.withSecrets === true };
+  const last = await followUntil(lab, 'kv.export', query, (part) => {
     write(part.text);
     if (part.error) throw JetlabError.fromData(part.error as never);
     return part.done;
   });
   file?.write(parts);
   for (const { key, reason } of last.leftOut) cli.out.remark(`Left out ${key}: ${reason}.`);
+  const masked = describeMasked(last.masked);
+  if (masked !== null) cli.out.remark(`${masked} --with-secrets keeps the values.`);
   if (file !== undefined) cli.out.remark(`Wrote ${formatCountOf(last.keys, 'record')} to ${file.path}.`);
 }

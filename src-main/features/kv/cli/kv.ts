@@ -27,6 +27,7 @@ import { withKeyCounts } from './kv-counts.ts';
 import { addKvDiffCommand } from './kv-diff.ts';
 import { addKvExportCommand } from './kv-export.ts';
 import { addKvImportCommand } from './kv-import.ts';
+import { leaderFirst } from './leader-first.ts';
 
 const ONLY_REVISION = [
   '--revision <n>',
@@ -81,18 +82,19 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
   kv.command('get <bucket> <key>')
     .description('print the value of a key, byte for byte')
     .option('--revision <n>', 'an older revision', integer(1, Number.MAX_SAFE_INTEGER))
-    .option('--leader', 'read from the leader, not from any replica')
+    .option('--leader', 'fail if the leader does not answer, instead of reading from another replica')
     .action((bucket: string, key: string, options: { revision?: number; leader?: boolean }) =>
       withLab(cli(), async (lab) => {
         const { revision } = options;
-        const from = options.leader ? 'leader' : 'any';
-        const { entry, source } = await lab.host.call('kv.get', { bucket, key, from, revision });
+        const { entry, source } = await leaderFirst(cli(), options, (from) =>
+          lab.host.call('kv.get', { bucket, key, from, revision }),
+        );
         if (entry === null || entry.operation !== 'put') {
           throw kvError('key-not-found', { bucket, key, why: entry?.operation ?? 'no revision' });
         }
         const bytes = Buffer.from(entry.value, 'base64');
         if (cli().out.isJson) cli().out.answer({ ...entry, text: asText(bytes), source }, () => []);
-        else process.stdout.write(bytes);
+        else cli().out.data(bytes);
       }),
     );
 
@@ -161,10 +163,10 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
 
   kv.command('history <bucket> <key>')
     .description('list the revisions of a key, newest first')
-    .option('--leader', 'read from the leader, not from any replica')
+    .option('--leader', 'fail if the leader does not answer, instead of reading from another replica')
     .action((bucket: string, key: string, options: { leader?: boolean }) =>
       withLab(cli(), async (lab) => {
-        const history = await lab.host.call('kv.history', { bucket, key, from: options.leader ? 'leader' : 'any' });
+        const history = await leaderFirst(cli(), options, (from) => lab.host.call('kv.history', { bucket, key, from }));
         cli().out.answer(history, (style) => historyLines(key, history, style));
       }),
     );

@@ -1,6 +1,5 @@
 import type { Style } from '#cli/format/style.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
@@ -27,14 +26,11 @@ export function contentLines({ headers, payload }: Content, style: Style): strin
   const text = textOf(payload);
   const size = formatBytes(Buffer.byteLength(payload, 'base64'));
   return [
-    ...headers.map(([name, value]) => style.faint(visibleText(`${name}: ${value}`))),
+    ...headers.map(([name, value]) => style.faint(`${name}: ${value}`)),
     ...(text === null
       ? [style.faint(`${size} that are not text; --json has them`)]
       : text === ''
         ? []
-        : text
-            .replace(/\r?\n$/, '')
-            .split(/\r?\n/)
-            .map(visibleText)),
+        : text.replace(/\r?\n$/, '').split(/\r?\n/)),
   ].map((line) => `  ${line}`);
 }

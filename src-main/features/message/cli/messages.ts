@@ -10,8 +10,8 @@ import { isJetlabError, JetlabError, type ErrorData } from '#domain/errors.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatDateAndClock } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { messageError } from '../model/errors.ts';
+import { describeMasked, WITH_SECRETS } from '../model/masked-secrets.ts';
 import type { WholeMessage } from '../model/message.ts';
 import { contentLines, textOf } from './format-payload.ts';
 import { Missed } from './missed.ts';
@@ -33,6 +33,7 @@ interface Options {
   search?: string;
   follow?: boolean;
   export?: 'ndjson' | 'csv';
+  withSecrets?: boolean;
 }
 
 /** The messages with `from <= seq <= to` that match the filter. */
@@ -73,6 +74,7 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
         'csv',
       ]),
     )
+    .option(...WITH_SECRETS)
     .action((stream: string, options: Options) =>
       withLab(cli(), async (lab) => {
         cli().interrupt.endWithReader();
@@ -81,7 +83,8 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
         const isWhole = options.export !== undefined || ranges.some((name) => name in options);
         const { state, config } = await lab.host.call('stream.get', { name: stream });
         const range = await rangeOf(lab, stream, state, { ...(isWhole ? {} : { last: USUAL_LAST }), ...options });
-        if (options.export !== undefined) return exportRange(lab, range, options.export);
+        if (options.export !== undefined)
+          return exportRange(lab, cli(), range, options.export, options.withSecrets === true);
         const deletesAcked = config.retention === 'workqueue' || config.retention === 'interest';
         if (options.follow) return follow(lab, cli(), range, { lastTime: state.last_ts, deletesAcked });
         if ((await print(lab, cli(), range)) === 0 && options.last !== 0)
@@ -180,7 +183,7 @@ async function print(
 function printMessage({ out }: Cli, message: WholeMessage): void {
   const { seq, subject, time, payload } = message;
   out.item({ ...message, text: textOf(payload) }, (style) => [
-    `${style.strong(String(seq))}  ${visibleText(subject)}  ${style.faint(formatDateAndClock(Date.parse(time)))}`,
+    `${style.strong(String(seq))}  ${subject}  ${style.faint(formatDateAndClock(Date.parse(time)))}`,
     ...contentLines(message, style),
   ]);
 }
@@ -305,9 +308,22 @@ async function search(
   );
 }
 
-async function exportRange(lab: Lab, { stream, filter, from, to }: Range, format: 'ndjson' | 'csv'): Promise<void> {
+async function exportRange(
+  lab: Lab,
+  { out }: Cli,
+  { stream, filter, from, to }: Range,
+  format: 'ndjson' | 'csv',
+  withSecrets: boolean,
+): Promise<void> {
   if (from > to) return;
-  const { id, file } = await lab.host.call('transfer.export', { stream, format, subject: filter, from, to });
+  const { id, file } = await lab.host.call('transfer.export', {
+    stream,
+    format,
+    subject: filter,
+    from,
+    to,
+    withSecrets,
+  });
   try {
     const isOver = (jobs: readonly { id: string; at: string }[]) =>
       jobs.some((job) => job.id === id && job.at !== 'running');
@@ -319,8 +335,10 @@ async function exportRange(lab: Lab, { stream, filter, from, to }: Range, format
     for (let offset = 0, size = 1; offset < size; offset += EXPORT_PIECE_BYTES) {
       const piece = await lab.host.call('transfer.read', { file, offset, length: EXPORT_PIECE_BYTES });
       ({ size } = piece);
-      if (!process.stdout.write(Buffer.from(piece.base64, 'base64'))) await once(process.stdout, 'drain');
+      if (!out.data(Buffer.from(piece.base64, 'base64'))) await once(process.stdout, 'drain');
     }
+    const masked = describeMasked(job.masked);
+    if (masked !== null) out.remark(`${masked} --with-secrets keeps the values.`);
   } finally {
     await lab.host.call('transfer.removeFile', { file });
   }

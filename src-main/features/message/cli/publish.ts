@@ -170,10 +170,10 @@ async function sendOne(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
   const result = await lab.host.call('publish.send', draft);
   if (result.at === 'replied' && !cli.out.isJson) {
     const answer = Buffer.from(result.payload, 'base64');
-    process.stdout.write(answer);
+    cli.out.data(answer);
     // Add a newline only in a terminal, where a remark or the prompt would otherwise look like a part of the answer. A
     // pipe gets the exact bytes.
-    if (process.stdout.isTTY && answer.length > 0 && answer.at(-1) !== 0x0a) process.stdout.write('\n');
+    if (process.stdout.isTTY && answer.length > 0 && answer.at(-1) !== 0x0a) cli.out.data('\n');
     const verdict = judgeReply(result);
     if (verdict.is !== 'answer') cli.out.remark(verdict.text);
     if (result.others) cli.out.remark(`${formatCountOf(result.others, 'more answer')} came. This is the first one.`);

@@ -5,7 +5,6 @@ import { withLab } from '#cli/lab.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatDateAndClock } from '#domain/text/elapsed.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { formatNext } from '../model/pending-schedule.ts';
 
 const COLUMNS = ['SUBJECT', 'SCHEDULE', 'TARGET', 'NEXT'].map((title) => ({ title }));
@@ -21,7 +20,7 @@ export function scheduleCommand(schedule: Command, cli: () => Cli): void {
         const listed = await host.call('schedule.list', { stream, filter: subject });
         const { schedules, unread } = listed;
         const rows = schedules.map((own) => [
-          ...[own.subject, own.schedule, own.target].map(visibleText),
+          ...[own.subject, own.schedule, own.target],
           formatNext(own, formatDateAndClock),
         ]);
         cli().out.answer(listed, (style) => [
@@ -31,7 +30,7 @@ export function scheduleCommand(schedule: Command, cli: () => Cli): void {
               ? [`${stream} has no schedule. If one is missing: jetlab why ${shellWord(stream)}`]
               : []),
           ...schedules.flatMap((own) =>
-            own.loss === null ? [] : style.late(visibleText(`${own.subject}: ${own.loss.text} ${own.loss.remedy}.`)),
+            own.loss === null ? [] : style.late(`${own.subject}: ${own.loss.text} ${own.loss.remedy}.`),
           ),
           ...(unread > 0
             ? [style.late(`Jetlab has not read ${formatCountOf(unread, 'subject')}. Narrow the list with --subject.`)]

@@ -9,7 +9,6 @@ import { Outage } from '#cli/outage.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { formatCount } from '#domain/text/count.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { remarkHalfWildcards } from '#features/stream/cli/half-wildcards.ts';
 import type { LiveSource, LiveStatus } from '../model/live.ts';
@@ -122,7 +121,7 @@ function printMessage({ out }: Cli, { row, headers, payload }: OutputOf<'live.me
     const [start = '  ', ...rest] =
       text === null ? [`  ${row.size} bytes`] : contentLines({ headers: [], payload }, style);
     return [
-      visibleText(row.subject) + start,
+      row.subject + start,
       ...rest,
       ...contentLines({ headers, payload: '' }, style),
       ...(row.misfit === undefined ? [] : [style.late(`  does not fit its schema: ${row.misfit}`)]),

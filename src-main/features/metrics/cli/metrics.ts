@@ -26,11 +26,11 @@ export function metricsCommand(command: Command, cli: () => Cli): void {
     .addOption(new Option('--rules', 'print alert rules for Prometheus').conflicts(['serve', 'url']))
     .action(async ({ url, rules, serve }: MetricsOptions) => {
       const { out } = cli();
-      if (rules) return out.answer({ rules: alertRules() }, () => alertRules().trimEnd());
+      if (rules) return out.document({ rules: alertRules() }, alertRules());
       await withLab(cli(), async (lab) => {
         if (serve === undefined && !url) {
           const metrics = await lab.host.call('metrics.read', null);
-          return out.answer(metrics, () => metrics.text.trimEnd());
+          return out.document(metrics, metrics.text);
         }
         const { isOn, port, problem } =
           serve === undefined

@@ -41,11 +41,11 @@ export function objectLines(entries: readonly ObjectEntry[], style: Style): stri
       { title: 'DIGEST' },
     ],
     entries.map(({ name, size, chunks, time, digest, link }) => [
-      style.strong(printable(name)),
+      style.strong(name),
       link ? 'link' : formatBytes(size),
       link ? '' : formatCount(chunks),
       new Date(time).toISOString().slice(0, 19),
-      link ? printable(`to ${link.name ?? 'everything'} in ${link.bucket}`) : `${digest.slice(0, 16)}…`,
+      link ? `to ${link.name ?? 'everything'} in ${link.bucket}` : `${digest.slice(0, 16)}…`,
     ]),
   );
 }
@@ -54,13 +54,5 @@ export function objectLines(entries: readonly ObjectEntry[], style: Style): stri
 export function transferLine({ objects, bytes, faults }: Transfer, style: Style): string[] {
   const read = `Checked the digests of ${formatCountOf(objects?.total ?? 0, 'object')}, ${formatBytes(bytes)}.`;
   if (faults.length === 0) return [`${read} All are correct.`];
-  return [
-    read,
-    ...faults.map((fault) => `${style.bad('damaged')}  ${printable(fault.name)}: ${printable(fault.reason)}`),
-  ];
-}
-
-/** Replaces control characters, which a name can contain and the terminal would act on. */
-function printable(text: string): string {
-  return text.replace(/[\p{Cc}\p{Bidi_Control}]/gu, '\u{fffd}');
+  return [read, ...faults.map((fault) => `${style.bad('damaged')}  ${fault.name}: ${fault.reason}`)];
 }

@@ -6,7 +6,6 @@ import { withOwnedWork, type Lab } from '#cli/lab.ts';
 import { MAX_PAGE } from '#domain/call/call-log.ts';
 import type { Call } from '#domain/call/call.ts';
 import { programError } from '#domain/program/errors.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { callLine } from './format-calls.ts';
 import { outputLine } from './program-logs.ts';
 import { readCalls } from './read-calls.ts';
@@ -49,7 +48,7 @@ export function againCommand(command: Command, cli: () => Cli): void {
           (call) => call.id > again.id && /^(?:publish|request|kv|object)$/.test(call.kind),
         );
         cli().out.answer({ before, again, calls, output }, (style) => [
-          visibleText(`Delivered ${before.target} again, to ${program} alone. What it does for it is real.`),
+          `Delivered ${before.target} again, to ${program} alone. What it does for it is real.`,
           ...[before, again, ...calls].map((call) => callLine(call, style)),
           ...output.map((line) => outputLine(line, style)),
           style.faint(`Both are in: jetlab trace --call ${again.id}`),

@@ -8,7 +8,6 @@ import { MAX_PAGE, type CallFilter } from '#domain/call/call-log.ts';
 import { RECEIVED_WITHIN_MS, type Call } from '#domain/call/call.ts';
 import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
 import { formatCount } from '#domain/text/count.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { callLine, detailLines, listLines } from './format-calls.ts';
 import { readCalls } from './read-calls.ts';
 
@@ -100,7 +99,7 @@ async function showCall({ host }: Lab, { out }: Cli, id: number): Promise<void> 
 
 async function rename({ host }: Lab, { out }: Cli, program: string, name: string): Promise<void> {
   await host.call('calls.rename', { program, name });
-  out.answer({ program, name }, () => visibleText(`${program} is now ${name}, until it ends or the lab stops.`));
+  out.answer({ program, name }, () => `${program} is now ${name}, until it ends or the lab stops.`);
 }
 
 async function switchLog({ host }: Lab, { out }: Cli, isOn: boolean): Promise<void> {

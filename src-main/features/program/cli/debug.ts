@@ -3,7 +3,6 @@ import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
 import { valueOf } from '#cli/lab.ts';
 import { DEBUG_BUFFER_BYTES, DEBUG_LIMIT_MS, type Debugged } from '#domain/program/debug.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { describeDebugged } from '../model/format-debugged.ts';
 
 export function debugCommand(command: Command, cli: () => Cli): void {
@@ -19,7 +18,7 @@ export function debugCommand(command: Command, cli: () => Cli): void {
           program === undefined
             ? await valueOf(lab, 'debug.list', null)
             : await lab.host.call('debug.set', { program, mode });
-        cli().out.answer(all, () => linesOf(all, program).map(visibleText));
+        cli().out.answer(all, () => linesOf(all, program));
       });
     });
 }

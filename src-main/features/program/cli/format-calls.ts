@@ -5,7 +5,6 @@ import { KEPT_BYTES, noteSeparatorOf, type Call, type CallDetail, type CallFrame
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatClock, formatClockMs, formatLength } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { describeLacks } from '../model/log-reach.ts';
 import type { CallsAnswer } from './read-calls.ts';
 
@@ -27,7 +26,7 @@ export function listLines(
 ): string[] {
   // A search is a question about something else than the mistakes.
   const named = (filter.subject ?? filter.search) === undefined ? mistakes : [];
-  const lacks = programs.flatMap(describeLacks).map((text) => style.late(visibleText(text)));
+  const lacks = programs.flatMap(describeLacks).map(style.late);
   const what = filter.errors ? 'error or warning' : 'call';
   const none =
     programs.length === 0
@@ -35,7 +34,7 @@ export function listLines(
       : `No ${what} ${Object.keys(filter).every((key) => key === 'errors') ? 'is there' : 'matches'}. The log began at ${formatClock(since)}.`;
   const more = `The newest ${formatCount(calls.length)} of ${formatCountOf(total, 'call')}. --limit shows more, --id one with its frames.`;
   return [
-    ...named.flatMap(({ text, advice }) => [style.late(visibleText(text)), `  ${visibleText(advice)}`]),
+    ...named.flatMap(({ text, advice }) => [style.late(text), `  ${advice}`]),
     ...(named.length > 0 ? [''] : []),
     ...(total === 0
       ? [none]
@@ -63,9 +62,9 @@ export function detailLines({ call, frames, moreFrames }: CallDetail, now: strin
   const { at, program, node, operation, target, targetNote, durationMs } = call;
   const took = durationMs === null ? '' : `, after ${formatLength(durationMs)}`;
   return [
-    `${style.strong(visibleText(`${program} ${operation} ${target}`))} ${visibleText(targetNote)}`.trimEnd(),
+    `${style.strong(`${program} ${operation} ${target}`)} ${targetNote}`.trimEnd(),
     `${resultOf(call, style)}${took}`,
-    ...(now === null ? [] : [visibleText(now)]),
+    ...(now === null ? [] : [now]),
     style.faint(`${formatClockMs(at)} on ${node}`),
     ...frames.flatMap((frame) => ['', ...frameLines(frame, style)]),
     ...(moreFrames > 0 ? ['', style.faint(`and ${formatCountOf(moreFrames, 'more frame')}`)] : []),
@@ -83,8 +82,8 @@ function frameLines({ at, from, line, headers, payload, size }: CallFrame, style
   const cut = size > KEPT_BYTES ? `The first ${formatBytes(KEPT_BYTES)} of ${formatBytes(size)}.` : null;
   const note = payload === null && size > 0 ? 'The payload can hold credentials, and is not kept.' : cut;
   return [
-    `${style.faint(formatClockMs(at))} ${from === 'program' ? '→' : '←'} ${visibleText(line)}`,
-    ...body.map((each) => `  ${visibleText(each)}`),
+    `${style.faint(formatClockMs(at))} ${from === 'program' ? '→' : '←'} ${line}`,
+    ...body.map((each) => `  ${each}`),
     ...(note === null ? [] : [`  ${style.faint(note)}`]),
   ];
 }
@@ -97,9 +96,9 @@ function cellsOf(call: Call, style: Style | null): string[] {
   return [
     faint(String(id)),
     formatClockMs(at),
-    visibleText(program),
+    program,
     operation,
-    [visibleText(short), targetNote && faint(visibleText(targetNote))].filter(Boolean).join(' '),
+    [short, targetNote && faint(targetNote)].filter(Boolean).join(' '),
     formatLength(durationMs),
     style === null ? '' : resultOf(call, style),
   ];
@@ -108,5 +107,5 @@ function cellsOf(call: Call, style: Style | null): string[] {
 function resultOf(call: Call, style: Style): string {
   const { level, result, resultNote } = call;
   const paint = level === 'error' ? style.bad : level === 'warning' ? style.late : (text: string) => text;
-  return paint(result) + noteSeparatorOf(call) + visibleText(resultNote);
+  return paint(result) + noteSeparatorOf(call) + resultNote;
 }

@@ -10,7 +10,6 @@ import { programError } from '#domain/program/errors.ts';
 import { DEFAULT_PATIENCE_MS } from '#domain/program/evidence.ts';
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 
 const HELP = `
@@ -41,7 +40,7 @@ export function judgeCommand(command: Command, cli: () => Cli): void {
         await Promise.all([valueOf(lab, 'program.ledger', null), valueOf(lab, 'program.list', null)]);
         const watch = { program, from: Date.now(), patienceMs: patience };
         interrupt.endWithReader();
-        out.item({ watching: program }, () => `Watching ${visibleText(program)}. Press Enter for the verdict.`);
+        out.item({ watching: program }, () => `Watching ${program}. Press Enter for the verdict.`);
         const lines = createInterface(process.stdin);
         const serve = async () => {
           for await (const line of lines) {
@@ -87,7 +86,7 @@ async function answer(question: string, { program, from, patienceMs }: Watch, la
   };
   out.item({ verdict }, () => [
     ...facts(Object.entries(figures).map(([name, count]) => [name, String(count)])),
-    ...[...verdict.mistakes.map(({ did }) => did), ...verdict.unknown].map(visibleText),
+    ...[...verdict.mistakes.map(({ did }) => did), ...verdict.unknown],
   ]);
 }
 

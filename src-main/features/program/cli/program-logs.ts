@@ -5,7 +5,6 @@ import { EXIT } from '#cli/exit-codes.ts';
 import type { Style } from '#cli/format/style.ts';
 import type { Lab } from '#cli/lab.ts';
 import { formatClockMs } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { MAX_LINES, type OutputLine } from '../model/runner.ts';
 
 const FOLLOW_EVERY_MS = 150;
@@ -37,5 +36,5 @@ export async function printOutput(
 /** One line of a program's output, with its time. */
 export function outputLine({ at, program, instance, from, text }: OutputLine, style: Style): string {
   const source = `${formatClockMs(at)} ${program}${instance > 1 ? ` ${instance}` : ''}`;
-  return `${style.faint(source)}  ${from === 'jetlab' ? style.faint(visibleText(text)) : visibleText(text.replaceAll('\t', '    '))}`;
+  return `${style.faint(source)}  ${from === 'jetlab' ? style.faint(text) : text.replaceAll('\t', '    ')}`;
 }

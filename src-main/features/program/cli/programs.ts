@@ -7,7 +7,6 @@ import { valueOf } from '#cli/lab.ts';
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { addRunCommands, runnerLines } from './run-programs.ts';
 
 export function programsCommand(command: Command, cli: () => Cli): void {
@@ -46,7 +45,7 @@ function follow(lab: Lab, { out }: Cli): () => void {
     for (const { name, story, gaps } of programs) {
       if (story === null || story === reported.get(name) || gaps.at(-1)?.endedAt === null) continue;
       reported.set(name, story);
-      out.item({ program: name, gap: gaps.at(-1), story }, () => visibleText(story));
+      out.item({ program: name, gap: gaps.at(-1), story }, () => story);
     }
   });
 }
@@ -68,8 +67,8 @@ function programLines(programs: readonly WatchedProgram[], style: Style): string
       const rates = notWatched === null ? { ...perSecond, ...otherPerSecond } : null;
       const rate = (count: number | undefined) => formatCount(count ?? null);
       return [
-        style.strong(visibleText(name)),
-        visibleText(language ?? '–'),
+        style.strong(name),
+        language ?? '–',
         [...new Set(nodes)].join(' ') || 'gone',
         rate(rates?.published),
         rate(rates?.answered),
@@ -89,5 +88,5 @@ function programLines(programs: readonly WatchedProgram[], style: Style): string
   const notes = programs.flatMap(({ name, notWatched, story }) =>
     notWatched === null ? (story ?? []) : `${name}: ${notWatched}`,
   );
-  return [...table(columns, rows), ...(notes.length > 0 ? ['', ...notes.map(visibleText)] : [])];
+  return [...table(columns, rows), ...(notes.length > 0 ? ['', ...notes] : [])];
 }

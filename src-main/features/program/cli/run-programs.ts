@@ -6,7 +6,6 @@ import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab } from '#cli/lab.ts';
 import { valueOf } from '#cli/lab.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import type { Host, InputOf } from '#features/contracts.ts';
 import { describeState, type RunnerProgram } from '../model/runner.ts';
 
@@ -80,10 +79,7 @@ export async function startPrograms(
   out.item({ programs }, (style) =>
     programs.flatMap((program) => {
       const count = program.processes.length > 1 ? ` × ${program.processes.length}` : '';
-      return [
-        `Started ${style.strong(program.name)}${count}: ${visibleText(program.command)}`,
-        ...endLines(program, style),
-      ];
+      return [`Started ${style.strong(program.name)}${count}: ${program.command}`, ...endLines(program, style)];
     }),
   );
   if (programs.some(hasFailed)) process.exitCode = EXIT.refused;
@@ -92,11 +88,7 @@ export async function startPrograms(
 
 /** The table of the project's programs, and why any has ended. */
 export function runnerLines(programs: readonly RunnerProgram[], style: Style): string[] {
-  const rows = programs.map((program) => [
-    style.strong(program.name),
-    describeState(program),
-    visibleText(program.command),
-  ]);
+  const rows = programs.map((program) => [style.strong(program.name), describeState(program), program.command]);
   const columns = ['In jetlab.yaml', 'State', 'Command'].map((title) => ({ title }));
   return [...table(columns, rows), ...programs.flatMap((program) => endLines(program, style))];
 }
@@ -116,8 +108,5 @@ function endLines(program: RunnerProgram, style: Style): string[] {
   const { ended } = program.processes.findLast((process) => process.ended !== null) ?? {};
   if (!ended) return [];
   const sentence = `${program.name} has ended with ${ended.how}.`;
-  return [
-    hasFailed(program) ? style.bad(sentence) : sentence,
-    ...ended.lastLines.map((line) => `  ${visibleText(line)}`),
-  ];
+  return [hasFailed(program) ? style.bad(sentence) : sentence, ...ended.lastLines.map((line) => `  ${line}`)];
 }

@@ -2,7 +2,6 @@ import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import type { Lab } from '#cli/lab.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
 import { comparePrograms } from '../model/programs/compare-programs.ts';
@@ -38,9 +37,9 @@ export async function diffPrograms(
         ? 'No verdict.'
         : `The programs keep to the design: they were seen to use ${agreeing} of its ${formatCountOf(agreeing + unseen.length, 'line')}.`;
   const section = (title: string, uses: readonly { text: string }[]): string[] =>
-    uses.length === 0 ? [] : ['', title, ...uses.map(({ text }) => `  ${visibleText(text)}`)];
+    uses.length === 0 ? [] : ['', title, ...uses.map(({ text }) => `  ${text}`)];
   cli.out.answer(answer, (style) => [
-    [unplanned.length > 0 ? style.bad(verdict) : verdict, ...unchecked.map(visibleText)].join(' '),
+    [unplanned.length > 0 ? style.bad(verdict) : verdict, ...unchecked].join(' '),
     ...section('Runs, and is not designed:', answer.unplanned),
     ...(seen.all.length === 0 ? [] : section('Designed, and never seen:', answer.unseen)),
   ]);

@@ -9,7 +9,7 @@ export function diagnosticsCommand(command: Command, cli: () => Cli): void {
       if (!isJetlabError(error, 'lab-not-running')) throw error;
       return { text: await withoutHost(cli().workspaceDir) };
     });
-    cli().out.answer(found, () => found.text.trimEnd());
+    cli().out.document(found, found.text);
   });
 }
 

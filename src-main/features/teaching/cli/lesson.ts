@@ -77,7 +77,7 @@ export function lessonCommand(lesson: Command, cli: () => Cli): void {
       withLab(cli(), async (lab) => {
         const files = paths.map((path) => ({ name: basename(path), text: readTextFile(path, SMALL_FILE) }));
         const sheet = await lab.host.call('lesson.sheet', { format: html ? 'html' : 'csv', files });
-        cli().out.answer(sheet, () => [sheet.text.trimEnd()]);
+        cli().out.document(sheet, sheet.text);
       }),
     );
 }

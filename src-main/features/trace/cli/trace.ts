@@ -8,7 +8,6 @@ import { OutputFile } from '#cli/output-file.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { traceLines } from '#domain/trace/trace-text.ts';
 import type { ListedTrace, Trace, TraceStart } from '#domain/trace/trace.ts';
 import { otlpOf } from '../model/otlp.ts';
@@ -131,9 +130,9 @@ function listLines(traces: readonly ListedTrace[], style: Style): string[] {
     return [
       'call' in start ? String(start.call) : 'saved' in start ? `--saved ${start.saved}` : '',
       formatClockMs(at),
-      visibleText(title),
+      title,
       took,
-      paint(visibleText(sentence)),
+      paint(sentence),
     ];
   });
   return [

@@ -1,7 +1,6 @@
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { EXAMPLE } from '../model/advice.ts';
 import {
   FIGURE_TITLES,
@@ -26,13 +25,13 @@ export function reportLines(report: TrialReport, style: Style, plan: TrialPlan):
   ];
   const rows = played.map((result) => [result.id, formatOutcome(result, style), ...figuresOf(result)]);
   const mistakes = mistakesOf(report).flatMap(({ situation, mistake, alsoIn }) => {
-    const headline = visibleText(`${situation.title}: ${headlineOf(mistake)}.`);
+    const headline = `${situation.title}: ${headlineOf(mistake)}.`;
     const also = alsoIn.length === 0 ? '' : ` Also in ${alsoIn.join(', ')}.`;
     // Name the subject, to distinguish two mistakes with the same headline, such as an input and its result that are
     // both out of order.
-    const where = mistake.message === null ? '' : visibleText(` The first is on ${mistake.message.subject}.`);
+    const where = mistake.message === null ? '' : ` The first is on ${mistake.message.subject}.`;
     if (mistake.isAllowed) return ['', `${headline}${where} This is allowed.${also}`];
-    const parts = partsOf(mistake).map(([name, text]) => [style.faint(name), visibleText(text)] as const);
+    const parts = partsOf(mistake).map(([name, text]) => [style.faint(name), text] as const);
     const code =
       mistake.code === null
         ? []
@@ -40,10 +39,10 @@ export function reportLines(report: TrialReport, style: Style, plan: TrialPlan):
     const again = [style.faint('Again'), againCommand(situation.id, plan)] as const;
     return ['', style.strong(headline) + also, ...facts([...parts, ...code, again]).map((line) => `  ${line}`)];
   });
-  const remarks = remarksOf(report).map((text) => style.faint(visibleText(text)));
+  const remarks = remarksOf(report).map((text) => style.faint(text));
   const paint = { pass: style.good, fail: style.bad, inconclusive: style.late }[report.outcome];
-  const scope = facts(scopeOf(report).map(([name, text]) => [name, visibleText(text)] as const));
-  return [...table(columns, rows), ...mistakes, '', ...remarks, paint(visibleText(summaryOf(report))), ...scope];
+  const scope = facts(scopeOf(report));
+  return [...table(columns, rows), ...mistakes, '', ...remarks, paint(summaryOf(report)), ...scope];
 }
 
 function formatOutcome({ outcome }: SituationResult, style: Style): string {

@@ -1,6 +1,5 @@
 import type { Cli } from '#cli/cli.ts';
 import { valueOf, waitFor, type Lab } from '#cli/lab.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
 import { shellVariables } from '#features/program/cli/run-programs.ts';
 import type { ProgramCommand } from './run/instance.ts';
 
@@ -21,7 +20,7 @@ export async function programOfProject(
   if (program === undefined) return null;
 
   const { command, words, cwd, env } = await lab.host.call('runner.lend', { name, shell: shellVariables() });
-  out.remark(`Trying ${name}: ${visibleText(command)}`);
+  out.remark(`Trying ${name}: ${command}`);
   if (program.state === 'running')
     await waitFor(
       lab,

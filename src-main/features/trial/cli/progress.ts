@@ -1,3 +1,4 @@
+import { terminalLine } from '#cli/format/style.ts';
 import type { Output } from '#cli/output.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { SituationResult } from '../model/report.ts';
@@ -48,7 +49,7 @@ export class Progress {
     if (this.#doing === '') return;
     const full = Math.round((BAR * this.#done) / this.#total);
     const seconds = Math.round((Date.now() - this.#startedAt) / 1_000);
-    const line = `${'█'.repeat(full)}${'░'.repeat(BAR - full)} ${this.#done}/${this.#total}  ${seconds} s  ${this.#doing}`;
+    const line = `${'█'.repeat(full)}${'░'.repeat(BAR - full)} ${this.#done}/${this.#total}  ${seconds} s  ${terminalLine(this.#doing)}`;
     process.stderr.write(CLEAR_LINE + line.slice(0, (process.stderr.columns || 80) - 1));
   }
 }

@@ -75,7 +75,7 @@ async function bringUp(cli: Cli, host: Host, options: UpOptions): Promise<'ready
   // Skip the `AFTER_UP` hooks in a background lab. The parent, `up --detach`, runs them itself, so that it exits only
   // when they have finished.
   if (printsSteps && process.send === undefined) for (const hook of AFTER_UP) await hook(cli, host, options);
-  if (!cli.out.isJson && process.send === undefined) cli.out.remark('\nPress Ctrl C to stop the lab.\n');
+  if (!cli.out.isJson && process.send === undefined) cli.out.remark(['', 'Press Ctrl C to stop the lab.', '']);
   return 'ready';
 }
 
