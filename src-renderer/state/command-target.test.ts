@@ -38,7 +38,7 @@ test('commands of jetlab and nats reach the servers of the window, or are not sh
   expect(shown(on({}), { ...open, context: 'ngs' })).toEqual([
     'jetlab why ORDERS --context ngs',
     null,
-    `${purge} --context=ngs`,
+    `${purge} --context=ngs --server nats://127.0.0.1:4222`,
   ]);
   expect(shown(on({ id: 'own/1', label: 'my shop' }), { ...open, login: { ...NO_LOGIN_HELP, user: 'ann' } })).toEqual([
     "jetlab why ORDERS --context 'own/my shop'",

@@ -9,7 +9,9 @@ test('the URL list, the nats context and the environment variable name every nod
   const list = 'nats://127.0.0.1:4232,nats://127.0.0.1:4233,nats://127.0.0.1:4234';
 
   expect(help.urlList).toBe(list);
-  expect(help.natsContextCommand).toBe(`nats context add jetlab --server "${list}" --description "Jetlab" --select`);
+  expect(help.natsContextCommand).toBe(
+    `nats context rm jetlab --force; nats context add jetlab --server "${list}" --description "Jetlab" --select`,
+  );
   expect(help.envLines).toEqual({ posix: `export NATS_URL='${list}'`, powershell: `$env:NATS_URL = '${list}'` });
 });
 

@@ -6,6 +6,7 @@ import { natsFor, natsOn } from './nats-command.ts';
 
 const lab: Destination = { servers: ['nats://127.0.0.1:4222'], login: NO_LOGIN_HELP };
 const shop: Destination = { ...lab, context: 'shop' };
+const ON_SHOP = '--context=shop --server nats://127.0.0.1:4222';
 
 function shown(line: string, to = shop): string | null {
   const plain = natsFor(line.split(' '));
@@ -22,7 +23,7 @@ test.each([
   ['why message S 7', 'stream get S 7'],
   ['sub $JS.EVENT.>', "sub '$JS.EVENT.>'"],
 ])('jetlab %s is nats %s', (jetlab, nats) => {
-  expect(shown(jetlab)).toBe(`nats ${nats} --context=shop`);
+  expect(shown(jetlab)).toBe(`nats ${nats} ${ON_SHOP}`);
 });
 
 test.each<['stream' | 'consumer', string, object]>([
@@ -63,7 +64,7 @@ test.each([
 
 test('each of several commands names the servers', () => {
   expect(shown('consumer edit S c filter_subject=a --keep-messages')).toBe(
-    'nats consumer edit S c --filter=a --force --context=shop && nats consumer reset S c --sequence=1 --force --context=shop',
+    `nats consumer edit S c --filter=a --force ${ON_SHOP} && nats consumer reset S c --sequence=1 --force ${ON_SHOP}`,
   );
 });
 
@@ -77,7 +78,9 @@ test('without a context it takes nothing from the one that is selected, and name
 });
 
 test('a command for the servers themselves uses the login of the system account', () => {
-  expect(shown('stepdown meta', { ...shop, systemContext: 'sys' })).toBe('nats server cluster step-down --context=sys');
+  expect(shown('stepdown meta', { ...shop, systemContext: 'sys' })).toBe(
+    'nats server cluster step-down --context=sys --server nats://127.0.0.1:4222',
+  );
   expect(shown('stepdown meta', { ...shop, systemContext: null })).toBeNull();
   expect(shown('stepdown meta', lab)).toBeNull();
 });
@@ -85,5 +88,10 @@ test('a command for the servers themselves uses the login of the system account'
 test('an edit does not switch on the acks of a stream that sends none', () => {
   const { nats } = editStream({ config: { name: 'S', no_ack: true } }, '', 'max_msgs=2');
 
-  expect(nats && natsOn(shop, nats)).toBe('nats stream edit S --max-msgs=2 --no-ack --force --context=shop');
+  expect(nats && natsOn(shop, nats)).toBe(`nats stream edit S --max-msgs=2 --no-ack --force ${ON_SHOP}`);
+});
+
+test('a new stream gets as many replicas as Jetlab gives it', () => {
+  expect(shown('stream add S --subjects a', { ...shop, replicas: 3 })).toContain(' --replicas=3 ');
+  expect(shown('stream add S --subjects a --replicas 1', { ...shop, replicas: 3 })).not.toContain('--replicas=3');
 });

@@ -56,8 +56,8 @@ export function addKvDiffCommand(kv: Command, cli: () => Cli): void {
         }
         const effect = describeTakeLoss(bucket, found, take);
         // Only --take names the keys that it deletes.
-        const confirm = take === 'all' ? requireLossConfirmed : confirmDeletion;
-        if (effect !== null) await confirm(cli(), { name: bucket, effect }, options.confirm);
+        if (effect !== null && take === 'all') requireLossConfirmed(cli(), { name: bucket, effect }, options.confirm);
+        else if (effect !== null) await confirmDeletion(cli(), { name: bucket, effect }, options.confirm);
         const { job } = await lab.host.call('kv.take', { comparison: found.comparison, take });
         const done = await Promise.race([jobOver(lab.host, job), lab.lost]);
         cli().out.answer(done, (style) => jobLines(done, style));

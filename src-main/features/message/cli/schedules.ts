@@ -20,7 +20,9 @@ export function scheduleCommand(schedule: Command, cli: () => Cli): void {
         const listed = await host.call('schedule.list', { stream, filter: subject });
         const { schedules, unread } = listed;
         const rows = schedules.map((own) => [
-          ...[own.subject, own.schedule, own.target],
+          own.subject,
+          own.schedule,
+          own.target,
           formatNext(own, formatDateAndClock),
         ]);
         cli().out.answer(listed, (style) => [

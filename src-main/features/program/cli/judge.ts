@@ -86,7 +86,8 @@ async function answer(question: string, { program, from, patienceMs }: Watch, la
   };
   out.item({ verdict }, () => [
     ...facts(Object.entries(figures).map(([name, count]) => [name, String(count)])),
-    ...[...verdict.mistakes.map(({ did }) => did), ...verdict.unknown],
+    ...verdict.mistakes.map(({ did }) => did),
+    ...verdict.unknown,
   ]);
 }
 

@@ -48,7 +48,7 @@ export async function restoreSnapshot(host: HostClient, id: string): Promise<voi
       host.call('stream.brokenCopies', { from: { snapshot: id }, name: null }),
     ]);
     if (isTaken || copies.length > 0)
-      return void openDialog((close) => <UndoDialog {...{ snapshot, isTaken, copies, host }} onClose={close} />);
+      return openDialog((close) => <UndoDialog {...{ snapshot, isTaken, copies, host }} onClose={close} />);
   }
   const back = await host.call('snapshot.undo', { id, as: null, replace: false });
   toastRestored(back);

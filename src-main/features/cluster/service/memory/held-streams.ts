@@ -6,7 +6,17 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { snapshotsMemory } from '#features/stream/model/snapshots-memory.ts';
 import { losesSourcePositions } from '#features/stream/model/source-position.ts';
 import type { HeldStream } from '../../model/memory-loss.ts';
-import type { LabService } from '../lab-service.ts';
+import type { LabRun } from '../lab-run.ts';
+import type { LabStatus } from '../lab-status.ts';
+import type { NodePrograms } from '../node-programs.ts';
+
+/** The parts of the lab that know what its nodes hold. */
+export interface HoldingLab {
+  readonly run: LabRun;
+  readonly runOrNull: LabRun | null;
+  readonly status: LabStatus;
+  readonly programs: NodePrograms;
+}
 
 /** One node's report of its replica of a stream. */
 interface Replica {
@@ -20,14 +30,14 @@ interface Replica {
 }
 
 /** Asks the running nodes for the streams of the user's accounts. Those of Play and of the system are left out. */
-export async function heldStreams(lab: LabService): Promise<HeldStream[]> {
+export async function heldStreams(lab: HoldingLab): Promise<HeldStream[]> {
   if (lab.runOrNull === null) return [];
   const running = lab.status.allNodes.filter((node) => 'pid' in lab.status.state(node));
   const replicas = (await Promise.all(running.map((node) => replicasOn(lab, node)))).flat();
   return [...Map.groupBy(replicas, labelOf).values()].map((same) => describe(lab, same, replicas));
 }
 
-async function replicasOn({ run, status }: LabService, node: NodeName): Promise<Replica[]> {
+async function replicasOn({ run, status }: HoldingLab, node: NodeName): Promise<Replica[]> {
   const { access } = run.cluster;
   const monitor = run.pollers.get(node)?.monitor;
   // A paused node does not answer, and still has the streams of its last answer.
@@ -44,7 +54,7 @@ async function replicasOn({ run, status }: LabService, node: NodeName): Promise<
   });
 }
 
-function describe(lab: LabService, same: readonly Replica[], all: readonly Replica[]): HeldStream {
+function describe(lab: HoldingLab, same: readonly Replica[], all: readonly Replica[]): HeldStream {
   const leading = same.find(({ node, isSingle, detail }) => isSingle || detail.cluster?.leader === node);
   const replica = leading ?? same[0]!;
   const { account, edge, isSingle, detail } = replica;
@@ -65,7 +75,7 @@ function describe(lab: LabService, same: readonly Replica[], all: readonly Repli
   };
 }
 
-function whyNoSnapshot({ programs, status }: LabService, leading: Replica | undefined): string | null {
+function whyNoSnapshot({ programs, status }: HoldingLab, leading: Replica | undefined): string | null {
   if (leading === undefined || status.state(leading.node).at === 'paused') return 'they have no leader that answers';
   if (!leading.hasMetaLeader) return 'the cluster has no meta leader';
   if (leading.edge !== null && leading.account !== LAB_ACCOUNT) return 'Jetlab reaches only the account LAB on an edge';

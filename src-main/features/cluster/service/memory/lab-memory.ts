@@ -6,10 +6,18 @@ import { replicationOn } from '#features/stream/service/snapshot/scale-up.ts';
 import { clusterError } from '../../model/errors.ts';
 import { planRestart, type RestartPlan, type Stops } from '../../model/memory-loss.ts';
 import { untilApiAnswers } from '../api-answers.ts';
-import type { LabService } from '../lab-service.ts';
+import type { ClientBlock } from '../client-block.ts';
+import type { LabPoller } from '../lab-poller.ts';
+import type { LabStorage } from '../lab-storage.ts';
 import { removeFolder } from '../storage.ts';
-import { heldStreams } from './held-streams.ts';
+import { heldStreams, type HoldingLab } from './held-streams.ts';
 import { backUp, hasBackups, restoreAll } from './memory-backups.ts';
+
+interface Lab extends HoldingLab {
+  readonly watch: LabPoller;
+  readonly storage: LabStorage;
+  readonly clientBlock: ClientBlock;
+}
 
 export interface Restart {
   stops: Stops;
@@ -28,12 +36,12 @@ export interface Restart {
  * while the lab is ephemeral, and are restored at the next start if Jetlab is killed in between.
  */
 export class LabMemory {
-  readonly #lab: LabService;
+  readonly #lab: Lab;
   readonly #backupsDir: string;
   #failure: JetlabError | null = null;
 
   /** @param backupsDir where the backups go that could not be restored */
-  constructor(lab: LabService, backupsDir: string) {
+  constructor(lab: Lab, backupsDir: string) {
     this.#lab = lab;
     this.#backupsDir = backupsDir;
   }
@@ -61,7 +69,7 @@ export class LabMemory {
    */
   async across<T>(restart: Restart, work: () => Promise<T>): Promise<T> {
     const lab = this.#lab;
-    this.#failure = null;
+    this.#takeFailure();
     const { carried } = await this.requireKept(restart);
     const done =
       carried.length === 0 || this.isPending
@@ -75,7 +83,8 @@ export class LabMemory {
               if (lab.status.intent === 'running') await this.restore();
             }
           });
-    if (this.#failure !== null) throw this.#failure;
+    const failure = this.#takeFailure();
+    if (failure !== null) throw failure;
     return done;
   }
 
@@ -102,6 +111,12 @@ export class LabMemory {
     });
     status.notices.post('memory-not-restored', `${this.#failure.message} ${this.#failure.help}`);
     status.publish();
+  }
+
+  #takeFailure(): JetlabError | null {
+    const failure = this.#failure;
+    this.#failure = null;
+    return failure;
   }
 
   get #dir(): string {

@@ -104,7 +104,7 @@ test('the CLI command uses options, or a file when there is no option for a fiel
     'cli',
   );
   expect(plain.text).toBe(
-    "nats stream add ORDERS \\\n  --subjects 'orders.>' \\\n  --retention work \\\n  --max-age 1d \\\n  --storage file \\\n  --replicas=3 \\\n  --no-allow-direct \\\n  --defaults\n",
+    "nats stream add ORDERS \\\n  --subjects 'orders.>' \\\n  --retention work \\\n  --max-age 1d \\\n  --storage file \\\n  --replicas=3 \\\n  --no-allow-direct \\\n  --no-context \\\n  --server nats://127.0.0.1:4222 \\\n  --defaults\n",
   );
   expect(plain.lines['max_age']).toEqual([4]);
 

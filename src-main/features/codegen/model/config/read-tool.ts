@@ -95,7 +95,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
     const field = Object.hasOwn(fields, name) ? fields[name] : undefined;
     if (name === '' && word.startsWith('-')) problems.push(describeUnread(word));
     else if (name === '') names.push(word);
-    else if (OF_EVERY_COMMAND.has(name)) rest.splice(0, given === undefined ? 1 : 0);
+    else if (OF_EVERY_COMMAND.has(name)) rest.splice(0, given === undefined && no === undefined ? 1 : 0);
     else if (field === undefined || (no !== undefined && field.type !== 'boolean')) {
       problems.push(`--${no ?? ''}${name}, an option that Jetlab does not know`);
       // An unknown option usually has a value, so skip the next word too.

@@ -150,7 +150,8 @@ describe('exports for people and other tools', () => {
       rmSync(log, { force: true });
       const path = write('nats-cli', design);
       const env = { ...process.env, PATH: `${dir}:${process.env['PATH']}` };
-      execFileSync('sh', [path], { env, stdio: 'pipe' });
+      expect(() => execFileSync('sh', [path], { env: { ...env, NATS_URL: '' }, stdio: 'pipe' })).toThrow('NATS_URL');
+      execFileSync('sh', [path], { env: { ...env, NATS_URL: 'nats://127.0.0.1:4222' }, stdio: 'pipe' });
 
       const added = readFileSync(log, 'utf8').trim().split('\n');
       expect(added).toEqual([...design.streams.map(() => 'stream add'), ...design.consumers.map(() => 'consumer add')]);

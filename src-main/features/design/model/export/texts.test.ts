@@ -101,7 +101,7 @@ test.skipIf(process.platform === 'win32')('the CLI script passes each text to na
   );
   const input = EXPORTS['nats-cli'].text({ ...emptyDesign('a'), streams });
 
-  const env = { PATH: `${dir}:${process.env['PATH']}` };
+  const env = { PATH: `${dir}:${process.env['PATH']}`, NATS_URL: 'nats://127.0.0.1:4222' };
   const words = execFileSync('sh', { input, env, cwd: dir, encoding: 'utf8' }).split('\0');
 
   expect(words.filter((_, at) => words[at - 1] === '--description')).toEqual(TEXTS);

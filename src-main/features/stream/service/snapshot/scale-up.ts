@@ -29,7 +29,7 @@ export type Replication = 'upload' | 'scale-up' | 'begin-scale-up';
  * Chooses a scale-up only in the lab, because another login may lack the permission to update a stream, and only while
  * all nodes can take a replica.
  */
-export function replicationOn(target: Target): Replication {
+export function replicationOn(target: Pick<Target, 'status' | 'hold'>): Replication {
   const { status } = target;
   const isLab = target.hold === undefined;
   return isLab && status.nodes.every((node) => status.state(node).at === 'ready') ? 'scale-up' : 'upload';
