@@ -114,6 +114,7 @@ test('a resize of the ephemeral lab does not cost the persistent streams', async
 test('a host that is killed while it moves the streams brings the former lab back, which can then be resized', async () => {
   await using lab = await singleNode();
   await lab.json('stream', 'add', 'CARTS', '--subjects', 'carts', '--storage', 'memory');
+  await lab.json('pub', 'carts', 'one');
   const read = (file: string) => JSON.parse(readFileSync(join(lab.workspace, file), 'utf8')) as Record<string, number>;
 
   const resize = lab.start('resize', '3');
@@ -121,7 +122,8 @@ test('a host that is killed while it moves the streams brings the former lab bac
   process.kill(read('run.json')['pid'] ?? Number.NaN, 'SIGKILL');
   await resize.ended();
 
-  expect((await lab.run('up', '--detach')).out).toMatch(/Jetlab ended during the change to “3 nodes”.*Gone: CARTS\./s);
+  expect((await lab.run('up', '--detach')).out).toContain('Jetlab ended during the change to “3 nodes”');
+  expect(await lab.json('stream', 'info', 'CARTS')).toMatchObject({ state: { messages: 1 } });
   expect(await storedMessage(lab)).toBe('keep-me');
   await lab.json('resize', '3');
   expect(await storedMessage(lab)).toBe('keep-me');

@@ -63,6 +63,7 @@ test('consumer next fails if the server does not confirm its ack', async () => {
   for (const job of ['one', 'two']) await connection.request('JOBS', job);
   const context = { url: `nats://127.0.0.1:${server.clientPort}`, user: 'a', password: 'a' };
   writeFileSync(join(lab.contexts, 'noack.json'), JSON.stringify(context));
+  await lab.cli.allow('noack');
   const next = ['consumer', 'next', 'JOBS', 'worker', '--ack', '--context', 'noack'];
 
   expect(await lab.cli.run(...next)).toMatchObject({ code: 1, out: expect.stringContaining('not confirmed') });

@@ -17,6 +17,13 @@ beforeAll(async () => {
 });
 afterAll(() => lab[Symbol.asyncDispose]());
 
+/** Checks that a command is refused, with and without a terminal, and names this `--confirm`. */
+async function expectRefused(word: string, ...args: string[]): Promise<void> {
+  const named = expect.stringContaining(`--confirm ${word}`);
+  expect(await lab.run(...args), args.join(' ')).toMatchObject({ code: 1, err: named });
+  expect(await lab.startInTerminal(...args).ended(), args.join(' ')).toMatchObject({ code: 1, out: named });
+}
+
 async function answered(answer: string, ...args: string[]): Promise<number | null> {
   const command = lab.startInTerminal(...args);
   await command.waitForOutput(/cannot undo this. Continue/);
@@ -28,14 +35,18 @@ test.runIf(process.platform === 'linux')(
   'a terminal asks before a deletion for good, and a script goes on',
   async () => {
     const edit = ['consumer', 'edit', 'KV_flags', 'reader', 'inactive_threshold=1h'];
-    for (const args of [['kv', 'purge', 'flags', 'a'], ['obj', 'rm', 'files', 'notes.txt'], edit])
+    for (const args of [
+      ['kv', 'purge', 'flags', 'a'],
+      ['obj', 'rm', 'files', 'notes.txt'],
+    ])
       expect(await answered('', ...args)).toBe(1);
+    await expectRefused('reader', ...edit);
     expect(await lab.run('kv', 'get', 'flags', 'a')).toMatchObject({ code: 0 });
     expect(await lab.run('obj', 'rm', 'files', 'notes.txt', '--confirm', 'other')).toMatchObject({ code: 1 });
 
     expect(await answered('y', 'obj', 'rm', 'files', 'notes.txt')).toBe(0);
     expect(await lab.json('obj', 'ls', 'files')).toEqual([]);
-    expect(await lab.run(...edit)).toMatchObject({ code: 0, err: expect.stringContaining('cannot undo') });
+    expect(await lab.run(...edit, '--confirm', 'reader')).toMatchObject({ code: 0 });
     expect(await lab.startInTerminal('kv', 'purge', 'flags', 'a', '--confirm', 'a').ended()).toMatchObject({ code: 0 });
     expect(await lab.run('kv', 'purge', 'flags', 'never')).toMatchObject({ code: 0 });
   },
@@ -72,21 +83,22 @@ test.runIf(process.platform === 'linux')('a rollup asks if it deletes messages',
   expect(await lab.run(...all)).toMatchObject({ code: 0, err: expect.stringContaining('3 messages of KV_one') });
 });
 
-test.runIf(process.platform === 'linux')('a comparison and an import ask before they delete keys', async () => {
+test.runIf(process.platform === 'linux')('a comparison and an import delete only keys that they name', async () => {
   const [values, markers] = [join(lab.workspace, 'values.json'), join(lab.workspace, 'markers.ndjson')];
   writeFileSync(values, '{"c":"3"}');
   await lab.json('kv', 'add', 'plain');
   for (const key of ['a', 'b']) await lab.json('kv', 'put', 'plain', key, '1');
 
   expect(await answered('', 'kv', 'diff', 'plain', values, '--take', 'a')).toBe(1);
-  expect(await lab.run('kv', 'diff', 'plain', values, '--take-all')).toMatchObject({
+  await expectRefused('plain', 'kv', 'diff', 'plain', values, '--take-all');
+  expect(await lab.run('kv', 'diff', 'plain', values, '--take-all', '--confirm', 'plain')).toMatchObject({
     out: expect.stringContaining('1 stored, 2 deleted'),
     err: expect.stringContaining('deletes 2 keys: a, b'),
   });
 
   await lab.run('kv', 'export', 'plain', '--history', '-o', markers);
   await lab.json('kv', 'put', 'plain', 'a', 'again');
-  expect(await answered('', 'kv', 'import', 'plain', markers)).toBe(1);
+  await expectRefused('plain', 'kv', 'import', 'plain', markers);
 });
 
 test('a wrong path is named with its cause, and init creates its folder', async () => {
@@ -101,71 +113,48 @@ test('a wrong path is named with its cause, and init creates its folder', async 
   expect(await lab.run('init', join(lab.workspace, 'new/shop'))).toMatchObject({ code: 0 });
 });
 
-test.runIf(process.platform === 'linux')('load and pub ask if they can push messages out of a stream', async () => {
+test.runIf(process.platform === 'linux')('load and pub refuse if they can push messages out of a stream', async () => {
   await lab.json('stream', 'add', 'LIM', '--subjects', 'lim', '--max-msgs', '50');
   await lab.json('pub', 'lim', 'mine');
 
-  expect(await answered('', 'load', 'LIM')).toBe(1);
-  expect(await answered('', 'pub', 'lim', 'x', '--count', '60')).toBe(1);
+  await expectRefused('LIM', 'load', 'LIM');
+  await expectRefused('LIM', 'pub', 'lim', 'x', '--count', '60');
   expect(await lab.json('stream', 'info', 'LIM')).toMatchObject({ state: { last_seq: 1 } });
   expect(await lab.run('load', 'LIM', '--rate', '5', '--for', '200ms')).toMatchObject({ code: 0, err: '' });
-  expect(await lab.run('load', 'LIM', '--rate', '1000', '--for', '200ms')).toMatchObject({
+  expect(await lab.run('load', 'LIM', '--rate', '1000', '--for', '200ms', '--confirm', 'LIM')).toMatchObject({
     code: 0,
     err: expect.stringContaining('max_msgs'),
   });
 });
 
-test.runIf(process.platform === 'linux')('saving a state asks if the stop empties a stream in memory', async () => {
+test.runIf(process.platform === 'linux')(
+  'faults that can empty a stream in memory are refused, and down asks',
+  async () => {
+    await lab.json('stream', 'add', 'SEEN', '--subjects', 'seen', '--storage', 'memory', '--replicas', '1');
+    await lab.json('pub', 'seen', 'mine');
+
+    for (const args of [
+      ['experiment', 'run', 'leader-kill'],
+      ['lesson', 'run', 'one-beside-three', '--auto'],
+      ['lecture', 'try', 'when-a-broker-dies'],
+    ])
+      await expectRefused('stop', ...args);
+    expect(await answered('', 'down')).toBe(1);
+
+    expect(await lab.json('stream', 'info', 'SEEN')).toMatchObject({ state: { messages: 1 } });
+  },
+);
+
+test('a single server needs no meta leader, and a saved state has its streams in memory', async () => {
+  await lab.json('resize', '1');
   await lab.json('stream', 'add', 'CACHE', '--subjects', 'cache', '--storage', 'memory');
   await lab.json('pub', 'cache', 'mine', '--count', '3');
 
-  expect(await answered('', 'state', 'save', 'first')).toBe(1);
-  expect(await lab.run('state', 'save', 'first')).toMatchObject({
-    code: 0,
-    err: expect.stringContaining('empties the streams in memory: CACHE (3 messages)'),
-  });
-  expect((await lab.run('state', 'list')).out).toContain('without what was in memory: CACHE (3 messages)');
-  expect(await lab.json('state', 'list')).toMatchObject({
-    states: [{ streams: expect.arrayContaining([expect.objectContaining({ name: 'CACHE', messages: 0 })]) }],
-  });
+  expect((await lab.run('status')).out).toContain('a single server needs none');
+  expect(await lab.run('state', 'save', 'single')).toMatchObject({ code: 0, err: '' });
+  const cache = expect.objectContaining({ name: 'CACHE', messages: 3 });
+  expect(await lab.json('streams')).toContainEqual(cache);
+  expect((await lab.json<{ states: object[] }>('state', 'list')).states).toContainEqual(
+    expect.objectContaining({ name: 'single', streams: expect.arrayContaining([cache]) }),
+  );
 });
-
-test.runIf(process.platform === 'linux')('every command that restarts the servers asks first', async () => {
-  await lab.json('stream', 'add', 'SEEN', '--subjects', 'seen', '--storage', 'memory', '--replicas', '1');
-  await lab.json('pub', 'seen', 'mine');
-  const lines = join(lab.workspace, 'lines.conf');
-  writeFileSync(lines, 'max_payload: 2MB');
-
-  for (const args of [
-    ['state', 'begin', 'kv-history'],
-    ['state', 'restore', 'first'],
-    ['access', 'mode', 'users'],
-    ['access', 'mode', 'open', '--encryption', 'tls'],
-    ['use', 'default'],
-    ['config', lines],
-    ['experiment', 'run', 'leader-kill'],
-    ['lesson', 'run', 'one-beside-three', '--auto'],
-    ['lecture', 'try', 'when-a-broker-dies'],
-    ['down'],
-  ])
-    expect(await answered('', ...args)).toBe(1);
-  expect(await lab.json('stream', 'info', 'SEEN')).toMatchObject({ state: { messages: 1 } });
-  expect(await lab.run('access', 'mode', 'open')).toMatchObject({ code: 0, err: '' });
-  await lab.json('stream', 'rm', 'SEEN', '--confirm', 'SEEN');
-});
-
-test.runIf(process.platform === 'linux')(
-  'a single server needs no meta leader, and a stop deletes its streams in memory',
-  async () => {
-    await lab.json('stream', 'rm', 'CACHE', '--confirm', 'CACHE');
-    await lab.json('resize', '1');
-    await lab.json('stream', 'add', 'CACHE', '--subjects', 'cache', '--storage', 'memory');
-
-    expect((await lab.run('status')).out).toContain('a single server needs none');
-    expect(await lab.run('state', 'save', 'single')).toMatchObject({
-      code: 0,
-      err: expect.stringContaining('deletes the streams in memory with their consumers: CACHE'),
-    });
-    expect(await lab.json('streams')).not.toContainEqual(expect.objectContaining({ name: 'CACHE' }));
-  },
-);

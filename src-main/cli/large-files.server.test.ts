@@ -77,7 +77,9 @@ describe.skipIf(process.platform !== 'linux')('files that are too large, for Jet
   test('an export that fails halfway leaves no partial file, and keeps the earlier one', async () => {
     const folder = join(lab.workspace, 'exports');
     mkdirSync(folder);
-    writeFileSync(join(folder, 'earlier.ndjson'), 'earlier');
+    await lab.run('kv', 'put', 'keys', 'short', 'earlier');
+    await lab.run('kv', 'export', 'keys', 'short', '-o', join(folder, 'earlier.ndjson'));
+    const earlier = readFileSync(join(folder, 'earlier.ndjson'), 'utf8');
     // `ulimit -f` simulates a full disk: a write fails after a part of the data was written.
     const limited = (rest: string) => lab.shell(`cd '${folder}'; ulimit -f 8; jetlab kv ${rest}`);
 
@@ -90,6 +92,6 @@ describe.skipIf(process.platform !== 'linux')('files that are too large, for Jet
     for (const answer of answers)
       expect(answer).toMatchObject({ code: 1, err: expect.stringContaining('file too large') });
     expect(readdirSync(folder)).toEqual(['earlier.ndjson']);
-    expect(readFileSync(join(folder, 'earlier.ndjson'), 'utf8')).toBe('earlier');
+    expect(readFileSync(join(folder, 'earlier.ndjson'), 'utf8')).toBe(earlier);
   });
 });

@@ -25,7 +25,8 @@ export class Outage {
   note(error: unknown, isExpected = false): void {
     if (!(error instanceof JetlabError)) throw error;
     const { code, message } = error;
-    if (!isExpected && !isTransient(error) && !isJetlabError(error, 'lab-not-running')) throw error;
+    const isDown = isJetlabError(error, 'lab-not-running') || isJetlabError(error, 'stream-offline');
+    if (!isExpected && !isTransient(error) && !isDown) throw error;
     if (!this.#reported.has(code)) this.#cli.out.remark(`${message} Trying again until you press Ctrl C.`);
     this.#reported.add(code);
   }

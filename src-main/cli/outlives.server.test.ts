@@ -15,7 +15,7 @@ beforeAll(async () => {
   const bug = join(lab.workspace, 'bug.mjs');
   const failure = 'new Error(`a bug in ${process.pid}`)';
   writeFileSync(bug, `process.on('SIGUSR2', () => { Promise.reject(${failure}); throw ${failure}; });`);
-  await lab.shell(`NODE_OPTIONS=--import=${pathToFileURL(bug).href} jetlab up --detach --nodes 1`);
+  await lab.shell(`NODE_OPTIONS=--import=${pathToFileURL(bug).href} jetlab up --detach`);
   await lab.json('stream', 'add', 'ORDERS', '--subjects', 'orders.>', '--storage', 'memory');
   await lab.json('pub', 'orders.placed', 'one');
 });

@@ -83,3 +83,16 @@ test.each([
 ])('chooses colour or plain text for isTTY $isTTY and $env', ({ isTTY, env, style }) => {
   expect(styleFor({ isTTY }, env)).toBe(style);
 });
+
+test('escapes the control characters of every text, and leaves a pipe the exact data', () => {
+  const odd = 'a\u001b[2J\nb';
+  const { out, written } = output({});
+
+  out.answer(null, (style) => [style.strong(odd)]);
+  out.data(odd);
+  out.remark(odd);
+  out.error(labError('node-unknown', { node: odd, known: [] }), 'kill');
+
+  expect(written.out).toBe(`a[ESC][2J[LF]b\n${odd}`);
+  expect(written.err).toMatch(/^a\[ESC]\[2J\[LF]b\nerror There is no node a\[ESC]\[2J\[LF]b\.\n/);
+});

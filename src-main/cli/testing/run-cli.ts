@@ -54,6 +54,18 @@ export class CliLab implements AsyncDisposable {
     return lab;
   }
 
+  /** Like `up`, with a single server. */
+  static async single(...options: string[]): Promise<CliLab> {
+    const lab = await CliLab.up(...options);
+    await lab.json('resize', '1');
+    return lab;
+  }
+
+  /** Allows changes through these connections, which start read-only. */
+  async allow(...names: string[]): Promise<void> {
+    for (const name of names) await this.json('connection', 'allow', name);
+  }
+
   /** Starts a command and leaves it running. */
   start(...args: string[]): RunningCommand {
     return new RunningCommand(

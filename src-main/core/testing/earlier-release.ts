@@ -16,7 +16,7 @@ export class EarlierRelease {
   readonly folder: string;
   readonly isThere: boolean;
 
-  constructor(name: 'compat' | 'compat-2' | 'compat-3' | 'compat-4') {
+  constructor(name: 'compat' | 'compat-2' | 'compat-3' | 'compat-4' | 'compat-5') {
     this.folder = fileURLToPath(new URL(`../../../../shared/${name}/`, import.meta.url));
     this.isThere = existsSync(this.folder);
   }

@@ -11,7 +11,7 @@ const NOTICE = 'interrupted-streams';
 /**
  * Tells the user at a start which streams a crash has emptied or deleted. While the lab runs, the store has the list
  * of the streams at risk, because a single server forgets even their names. An orderly stop removes the list. A move
- * of the streams, as in a resize, leaves it as it is until they have arrived.
+ * of the streams, as in a resize, leaves it as it is until they have arrived, unless they are backed up.
  */
 export function reportCrashLosses(lab: LabService, store: LabStore): void {
   const { status, clientBlock } = lab;
@@ -38,7 +38,7 @@ export function reportCrashLosses(lab: LabService, store: LabStore): void {
   });
   clientBlock.before(() => askNodes(lab).then(remember));
   lab.beforeStop(() => {
-    if (isTracking() && !clientBlock.isOn) store.write(key(), null);
+    if (isTracking() && (!clientBlock.isOn || lab.memory.isPending)) store.write(key(), null);
     tracked = null;
     status.notices.dismiss(NOTICE);
   });

@@ -203,8 +203,8 @@ export class LabService {
 
   /**
    * Stops the lab and calls `work`, which is permitted to change the stored data and to start and stop the lab. An
-   * ephemeral lab keeps its data meanwhile, and streams in memory are carried over. Other requests to start, stop or reset the lab wait until `work` has
-   * finished. With `isStrict`, a start fails unless every node becomes ready.
+   * ephemeral lab keeps its data meanwhile, and streams in memory are carried over. Other requests to start, stop or
+   * reset the lab wait until `work` has finished. With `isStrict`, a start fails unless every node becomes ready.
    */
   async atRest<T>(
     { by, acceptsLoss }: { by: Actor; acceptsLoss: boolean | undefined },
@@ -212,12 +212,12 @@ export class LabService {
   ): Promise<T> {
     this.#requireStartable();
     this.#callOff(by);
+    const stop = () => this.#stop(by);
     return this.#next(() =>
       this.storage.keepingEphemeral(() =>
-        this.memory.across({ stops: 'all', acceptsLoss }, async () => {
-          await this.#stop(by);
-          return await work({ start: (options) => this.#start(by, options?.isStrict), stop: () => this.#stop(by) });
-        }),
+        this.memory.acrossStop(acceptsLoss, stop, () =>
+          work({ start: (options) => this.#start(by, options?.isStrict), stop }),
+        ),
       ),
     );
   }

@@ -32,6 +32,7 @@ beforeAll(async () => {
   const own = { ...NEW_CONNECTION, url, way: 'password', user: 'anna' };
   const entries = { 'own/mine': { own: { ...own, name: 'mine' } }, 'own/both': { own: { ...own, name: 'both' } } };
   writeFileSync(join(cli.workspace, 'connections.json'), JSON.stringify(entries));
+  await cli.allow('shop');
 });
 
 afterAll(async () => {

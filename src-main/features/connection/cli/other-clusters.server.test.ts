@@ -75,7 +75,7 @@ test('reading commands on another cluster print what is true, and the reason for
   const later = new Date(Date.now() + 3_600_000);
   await manager.consumers.pause('WHOLE', 'billing', later);
   expect((await cli.run('why', '--verbose', 'WHOLE/billing', '--context', 'app')).out).toContain(
-    'jetlab consumer resume WHOLE billing --context app\n  or: nats consumer resume WHOLE billing --force --context=app\n',
+    `jetlab consumer resume WHOLE billing --context app\n  or: nats consumer resume WHOLE billing --force --context=app --server ${url}\n`,
   );
 
   for (const list of [['streams'], ['consumers'], ['kv', 'ls'], ['obj', 'ls']]) {

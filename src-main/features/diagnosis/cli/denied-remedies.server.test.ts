@@ -38,6 +38,7 @@ const lab = forAllTests(async () => {
   vi.stubEnv('XDG_CONFIG_HOME', config);
   const cli = ends.use(await CliLab.make());
   vi.unstubAllEnvs();
+  await cli.allow(...DENIED.map(userOf), 'no_ack', 'replies');
   const connection = await server.connect({ user: 'root', pass: 'secret' });
   return {
     cli,

@@ -49,6 +49,7 @@ beforeAll(async () => {
   vi.stubEnv('XDG_CONFIG_HOME', config);
   cli = await CliLab.make();
   vi.unstubAllEnvs();
+  await cli.allow('app', 'sized', 'booked');
   const connection = await server.connect({ user: 'app', pass: 'app' });
   js = jetstream(connection, { timeout: 20_000 });
   manager = await jetstreamManager(connection, { timeout: 20_000 });

@@ -46,6 +46,7 @@ beforeAll(async () => {
   vi.stubEnv('XDG_CONFIG_HOME', config);
   cli = await CliLab.make();
   vi.unstubAllEnvs();
+  await cli.allow('app');
 });
 
 afterAll(async () => {

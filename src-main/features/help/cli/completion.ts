@@ -29,7 +29,7 @@ export function completionCommand(completion: Command, cli: () => Cli): void {
   completion.registeredArguments[0]?.choices(SHELLS);
   completion.addHelpText('after', HELP).action(async (shell: Shell) => {
     const line = process.env[LINE_VARIABLE];
-    if (line === undefined) return cli().out.lines(SCRIPTS[shell]);
+    if (line === undefined) return cli().out.lines(SCRIPTS[shell].split('\n'));
     const candidates = await complete(cli(), typedWords(line, shell === 'powershell' ? '`' : '\\').slice(1));
     // Exit at once, because an open connection to unresponsive servers would keep the process alive.
     process.stdout.write(candidates.map((word) => `${word}\n`).join(''), () => process.exit());

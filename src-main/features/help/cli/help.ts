@@ -32,12 +32,12 @@ export function helpCommand(help: Command, cli: () => Cli): void {
   explainArguments(help, 'such as `up` or `stream add`')
     .option('--all', 'list every command, the exit codes and the environment variables')
     .action(async (words: string[], { all }: { all?: boolean }) => {
-      if (words[0] === 'open') return cli().out.lines(OPEN_USAGE);
+      if (words[0] === 'open') return cli().out.lines(OPEN_USAGE.split('\n'));
       const program = await cli().programFor(words);
       const command = words.reduce(subcommandOf, program);
       if (command !== program || all !== true) return command.outputHelp();
       const list = program.createHelp();
-      cli().out.lines(`${list.formatHelp(program, list)}${AFTER_ALL}`);
+      cli().out.lines(`${list.formatHelp(program, list)}${AFTER_ALL}`.split('\n'));
     });
 }
 

@@ -39,7 +39,9 @@ describe('a lab whose members change', () => {
     expect(done.load?.acked).toBeGreaterThan(0);
     expect(done.moves.every(({ state, from, to }) => state === 'done' && from === 'n1' && to === 'n4')).toBe(true);
     expect(done.moves.flatMap(({ statuses }) => statuses)).not.toEqual([]);
-    expect(done.steps.map(({ command }) => command)).toContain('nats server cluster peer-remove n1');
+    expect(done.steps.map(({ command }) => command)).toContain(
+      'nats server cluster peer-remove n1 --server YOUR_SERVER',
+    );
     expect(await on.messagesOf('ONE')).toBe(20);
     expect(ports()).toEqual(['n2 1', 'n3 2', 'n4 0']);
     await using app = await on.client();

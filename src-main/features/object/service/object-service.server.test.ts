@@ -24,6 +24,24 @@ beforeAll(async () => {
 
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
+test('updates only the fields of a bucket that can change', async () => {
+  const draft = { ...newObjectBucketDraft(), bucket: 'edited', metadata: { team: 'maps' } };
+  await core.call('object.createBucket', draft);
+
+  await core.call('object.updateBucket', { ...draft, description: 'maps of all regions', max_bytes: 10_000_000 });
+
+  await expect(core.call('object.updateBucket', { ...draft, storage: 'memory' })).rejects.toMatchObject({
+    code: 'field-not-editable',
+    details: { fields: ['storage'] },
+  });
+  expect((await (await new Objm(app).open('edited')).status()).streamInfo.config).toMatchObject({
+    description: 'maps of all regions',
+    max_bytes: 10_000_000,
+    storage: 'file',
+    metadata: { team: 'maps' },
+  });
+});
+
 test('uploads an object in pieces, lists it and reads a range from its middle', async () => {
   const list = core.feed('object.list', { bucket: 'assets' });
   const bytes = randomBytes(3_000_000);

@@ -6,7 +6,7 @@ import { startTestCluster, until } from '#broker/testing/index.ts';
 import { openAccount } from '#core/testing/open-account.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { newObjectBucketDraft, objectDraftOf, type ObjectBucketDraft } from '../model/object-bucket.ts';
-import { createBucket, replicaNodesOf, sealBucket, updateBucket } from './buckets.ts';
+import { createBucket, replicaNodesOf, sealBucket } from './buckets.ts';
 import { findMeta, getObject, resolveObject } from './find-object.ts';
 import { findOrphans } from './leftovers.ts';
 import { chunkSubject, metaSubject } from './names.ts';
@@ -142,22 +142,13 @@ test('a damaged chunk is refused', async () => {
   await expect(read('damaged', 'a')).rejects.toMatchObject({ code: 'object-damaged', message: /digest/ });
 });
 
-test('refuses to create a bucket that exists, and updates only fields that can change', async () => {
+test('refuses to create a bucket that exists', async () => {
   await bucket('once', { max_age: 3_600e9, metadata: { team: 'maps' } });
 
   await expect(bucket('once', { max_age: 3_600e9, metadata: { team: 'maps' } })).rejects.toMatchObject({
     code: 'stream-exists',
   });
   await expect(bucket('once')).rejects.toMatchObject({ code: 'stream-exists' });
-
-  const now = await draftOf('once');
-  await updateBucket(account, { ...now, description: 'maps of all regions', max_bytes: 10_000_000 });
-  const storage = { ...now, storage: 'memory' as const };
-  await expect(updateBucket(account, storage)).rejects.toMatchObject({
-    code: 'field-not-editable',
-    details: { fields: ['storage'] },
-  });
-  expect(await draftOf('once')).toEqual({ ...now, description: 'maps of all regions', max_bytes: 10_000_000 });
 });
 
 test('reads objects of a sealed bucket, and refuses an upload to it', async () => {

@@ -20,7 +20,12 @@ const lab = forAllTests(async () => {
 });
 
 test('an experiment with one replica hits the stream of the requests, and names what it empties', async () => {
-  const { out, err } = await lab.during('r1-kill', '--junit', lab.report);
+  expect(await lab.during('r1-kill')).toMatchObject({
+    code: 1,
+    out: '',
+    err: expect.stringContaining('--confirm stop'),
+  });
+  const { out, err } = await lab.during('r1-kill', '--junit', lab.report, '--confirm', 'stop');
 
   expect(err).toContain('NOTES (1 message)');
   expect(out).toMatch(/A fault hit n\d, the leader of NOTES/);
@@ -45,7 +50,7 @@ test('a subject that is known only when it is sent leads to its stream', async (
   await cli.json('stream', 'add', 'ROUTES', '--subjects', 'routes', '--description', 'jobs.eu.1');
   writeFileSync(file, `jetlab: request\nsteps:\n- ${ask}\n- {subject: '{{to}}', timeout: 1s}\n`);
 
-  const { out } = await cli.run('request', 'run', file, '--during', 'r1-kill');
+  const { out } = await cli.run('request', 'run', file, '--during', 'r1-kill', '--confirm', 'stop');
 
   expect(out.match(/(?<=A fault hit n\d, the leader of )\w+/g)).toEqual(['JOBS']);
 }, 120_000);
@@ -87,7 +92,7 @@ test('requests to a stream with one replica fail while its node is stopped', asy
   const file = join(cli.workspace, 'single.yaml');
   writeFileSync(file, 'jetlab: request\nsubject: single\ntimeout: 500ms\n');
 
-  const { code, out } = await cli.run('request', 'run', file, '--during', 'graceful-stop');
+  const { code, out } = await cli.run('request', 'run', file, '--during', 'graceful-stop', '--confirm', 'stop');
 
   expect(out).toContain('The longest round of requests took');
   expect([code, out]).toEqual([1, expect.stringContaining('not as expected')]);

@@ -67,7 +67,7 @@ test('`up` starts nothing from a broken file, and deletes no data without a ques
   expect(await stored()).toBe(5);
 });
 
-test('`up --apply` does not ask about a stream in memory that it has just deleted', async () => {
+test('`up --apply` keeps a stream in memory over a restart, and deletes only the one that it names', async () => {
   await using computer = await cloneShop();
   const folder = join(computer.home, 'own');
   mkdirSync(folder);
@@ -82,10 +82,8 @@ test('`up --apply` does not ask about a stream in memory that it has just delete
   for (const name of ['FIRST', 'SECOND']) await jetlab('pub', name, 'x');
 
   write('websocket: true', ['SECOND']);
-  const asked = await jetlab('up', '--apply', '--confirm', 'FIRST');
-  expect(asked).toMatchObject({ code: 1, err: expect.stringContaining('SECOND (1 message)') });
-  expect(asked.out + asked.err).not.toContain('FIRST (1 message)');
-  expect(asked.err.match(/--confirm websocket/g)).toHaveLength(1);
+  expect(await jetlab('up', '--apply', '--confirm', 'FIRST')).toMatchObject({ code: 0 });
+  expect(JSON.parse((await jetlab('streams', '--json')).out)).toMatchObject([{ name: 'SECOND', messages: 1 }]);
 
   write('websocket: true', []);
   expect(await jetlab('up', '--apply', '--confirm', 'SECOND')).toMatchObject({ code: 0 });

@@ -67,25 +67,23 @@ export class LabMemory {
    *
    * @throws JetlabError `restart-loses-data`, `memory-not-restored`
    */
-  async across<T>(restart: Restart, work: () => Promise<T>): Promise<T> {
-    const lab = this.#lab;
-    this.#takeFailure();
-    const { carried } = await this.requireKept(restart);
-    const done =
-      carried.length === 0 || this.isPending
-        ? await work()
-        : await lab.clientBlock.during(async () => {
-            // Plan again, because a client can have created a stream before it was blocked.
-            await backUp(lab.run, (await this.requireKept(restart)).carried, this.#dir);
-            try {
-              return await work();
-            } finally {
-              if (lab.status.intent === 'running') await this.restore();
-            }
-          });
-    const failure = this.#takeFailure();
-    if (failure !== null) throw failure;
-    return done;
+  across<T>(restart: Restart, work: () => Promise<T>): Promise<T> {
+    return this.#reportingFailure(() => this.#backedUp(restart, work));
+  }
+
+  /**
+   * Like `across`, for a stop of the whole lab. The start that `whileStopped` causes restores the backups, and clients
+   * are not blocked after it.
+   */
+  acrossStop<T>(
+    acceptsLoss: boolean | undefined,
+    stop: () => Promise<void>,
+    whileStopped: () => Promise<T>,
+  ): Promise<T> {
+    return this.#reportingFailure(async () => {
+      await this.#backedUp({ stops: 'all', acceptsLoss }, stop);
+      return whileStopped();
+    });
   }
 
   /** Restores the backups that wait. What the servers refuse is moved among the user's backups, and named in a notice. */
@@ -113,10 +111,27 @@ export class LabMemory {
     status.publish();
   }
 
-  #takeFailure(): JetlabError | null {
-    const failure = this.#failure;
-    this.#failure = null;
-    return failure;
+  async #backedUp<T>(restart: Restart, work: () => Promise<T>): Promise<T> {
+    const lab = this.#lab;
+    const { carried } = await this.requireKept(restart);
+    if (carried.length === 0 || this.isPending) return work();
+    return lab.clientBlock.during(async () => {
+      // Plan again, because a client can have created a stream before it was blocked.
+      await backUp(lab.run, (await this.requireKept(restart)).carried, this.#dir);
+      try {
+        return await work();
+      } finally {
+        if (lab.status.intent === 'running') await this.restore();
+      }
+    });
+  }
+
+  /** A start of the lab succeeds even if its restore fails. The command that has caused the start must not. */
+  async #reportingFailure<T>(work: () => Promise<T>): Promise<T> {
+    const earlier = this.#failure;
+    const done = await work();
+    if (this.#failure !== null && this.#failure !== earlier) throw this.#failure;
+    return done;
   }
 
   get #dir(): string {

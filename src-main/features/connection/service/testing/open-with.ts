@@ -25,6 +25,12 @@ export async function openWith(
   return (await TestCore.open({ startsLab: false, ...options, env })).alsoRemoving(remove);
 }
 
+/** Allows changes through these contexts, as a user does in the window. */
+export async function allowChanges(lab: TestCore, ...names: string[]): Promise<void> {
+  for (const name of names)
+    await lab.call('connection.setMayChange', { id: `context/${name}`, mayChange: true, confirm: name });
+}
+
 /** The first value of a topic that matches the predicate. */
 export async function valueOf<K extends TopicName>(
   host: Host,

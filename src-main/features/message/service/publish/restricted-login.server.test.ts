@@ -1,7 +1,7 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { ConfiguredServer } from '#broker/testing/index.ts';
-import { openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
+import { allowChanges, openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
 import { EMPTY_DRAFT } from '../../model/empty-draft.ts';
 
 test('on other servers, a denied Core NATS message is refused in a run too, and a doubtful ack is marked', async () => {
@@ -12,6 +12,7 @@ test('on other servers, a denied Core NATS message is refused in a run too, and 
   root.subscribe('gateway', { callback: (_, asked) => void asked.respond('{"stream":"ORDERS","seq":1}') });
   await (await jetstreamManager(root)).streams.add({ name: 'ORDERS', subjects: ['orders.*'] });
   await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
+  await allowChanges(lab, 'shop');
   const shop = lab.core.hostFor('app', 'context/shop');
   await valueOf(shop, 'stream.list', null, (list) => list.length > 0);
   const send = (subject: string, how: 'core' | 'jetstream' | 'request') =>

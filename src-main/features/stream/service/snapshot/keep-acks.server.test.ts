@@ -42,7 +42,10 @@ async function withAcks(config: StreamConfig, count: number, unacked: number[]):
 
 async function fetch(stream: string, count: number): Promise<JsMsg[]> {
   const consumer = await until('the consumer answers', () => jetstream(app).consumers.get(stream, 'w'));
-  return Array.fromAsync(await consumer.fetch({ max_messages: count, expires: 10_000 }));
+  // A pull has no responders until the consumer has a leader, and delivers nothing then.
+  return until('the consumer has a leader', async () =>
+    Array.fromAsync(await consumer.fetch({ max_messages: count, expires: 10_000 })),
+  );
 }
 
 /** Naks the messages that were unacked before the restore, and checks that only they and the unfetched ones come. */

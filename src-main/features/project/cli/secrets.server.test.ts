@@ -1,0 +1,63 @@
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test, vi } from 'vitest';
+import { forAllTests } from '#broker/testing/for-all-tests.ts';
+import { CliLab } from '#cli/testing/run-cli.ts';
+import { assistantOf } from '#features/assistant/cli/testing/assistant.ts';
+
+const SECRET = 'tok-"5f3a9c1e7b2d4086';
+const PART = '5f3a9c1e7b2d4086';
+
+const lab = forAllTests(async () => {
+  vi.stubEnv('API_TOKEN', SECRET);
+  const made = await CliLab.single('--ephemeral').finally(() => vi.unstubAllEnvs());
+  await made.json('stream', 'add', 'ORDERS', '--subjects', 'orders.>');
+  await made.json('kv', 'add', 'config');
+  const folder = join(made.workspace, 'requests');
+  mkdirSync(folder, { recursive: true });
+  for (const [name, subject] of [
+    ['order', 'orders.new'],
+    ['key', '$KV.config.token'],
+  ]) {
+    const fields = `headers: { Authorization: '{{secret.API_TOKEN}}' }\nbody: { token: '{{secret.API_TOKEN}}', id: 7 }`;
+    writeFileSync(
+      join(folder, `${name}.yaml`),
+      `jetlab: request\nname: ${name}\nsubject: ${subject}\nhow: jetstream\n${fields}\n`,
+    );
+  }
+  await made.json('request', 'run', folder);
+  return made;
+});
+
+test.for([
+  'messages ORDERS --export ndjson',
+  'messages ORDERS --export csv',
+  'kv export config',
+  'kv export config --format env',
+])('jetlab %s masks a known secret and says so, unless it gets --with-secrets', async (line) => {
+  const masked = await lab.run(...line.split(' '));
+  const whole = await lab.run(...line.split(' '), '--with-secrets');
+
+  expect(masked).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('*****'),
+    err: expect.stringContaining('API_TOKEN'),
+  });
+  expect(masked.out).not.toContain(PART);
+  expect(whole.out).toContain(PART);
+});
+
+test('an assistant reads messages and keys without a known secret', async () => {
+  await using assistant = await assistantOf(lab);
+
+  for (const [tool, input] of [
+    ['read_messages', { stream: 'ORDERS' }],
+    ['read_messages', { stream: 'ORDERS', seq: 1 }],
+    ['read_value', { bucket: 'config', key: 'token' }],
+  ] as const) {
+    const answer = JSON.stringify(await assistant.call(tool, input));
+
+    expect(answer).toContain('•••');
+    expect(answer).not.toContain(PART);
+  }
+});
