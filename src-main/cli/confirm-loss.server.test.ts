@@ -118,7 +118,7 @@ test.runIf(process.platform === 'linux')('load and pub refuse if they can push m
   await lab.json('pub', 'lim', 'mine');
 
   await expectRefused('LIM', 'load', 'LIM');
-  await expectRefused('LIM', 'pub', 'lim', 'x', '--count', '60');
+  await expectRefused('lim', 'pub', 'lim', 'x', '--count', '60');
   expect(await lab.json('stream', 'info', 'LIM')).toMatchObject({ state: { last_seq: 1 } });
   expect(await lab.run('load', 'LIM', '--rate', '5', '--for', '200ms')).toMatchObject({ code: 0, err: '' });
   expect(await lab.run('load', 'LIM', '--rate', '1000', '--for', '200ms', '--confirm', 'LIM')).toMatchObject({

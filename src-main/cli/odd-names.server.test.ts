@@ -34,6 +34,6 @@ test('names, reasons and payloads of a program neither control the terminal nor 
 
     // oxlint-disable-next-line no-control-regex -- the test is about these characters
     expect(out + err, line).not.toMatch(/[\u0000-\u0008\u000b-\u001f\u007f-\u009f]|^FORGED/m);
-    if (line !== 'why ODD/w') expect(out + err, line).toContain('[ESC]');
+    if (line !== 'why ODD/w') expect(out + err, line).toMatch(/\[ESC]|\\u001b/);
   }
 });

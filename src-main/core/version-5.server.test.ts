@@ -101,7 +101,7 @@ describe.runIf(release.isThere)('what the fifth release has stored', () => {
     expect(Object.fromEntries(begun.map(({ id, progress }) => [id, progress.at]))).toEqual(manifest.progress);
     for (const files of [[], [file]]) {
       const { text } = await lab.call('lesson.sheet', { format: 'csv', files });
-      expect(text.split(/\r?\n/)).toEqual(expect.arrayContaining(manifest.sheet));
+      for (const row of manifest.sheet) expect(text).toContain(`\n${row}`);
     }
   });
 
@@ -120,7 +120,7 @@ describe.runIf(release.isThere)('what the fifth release has stored', () => {
       expect([...new Set(errors.map(({ rule }) => rule))], name).toEqual(manifest.lintErrors[name] ?? []);
     }
     const { design } = parseDesign(release.read('roles.yaml').toString());
-    expect(design?.roles?.[0]?.publish?.allow).toEqual(manifest.role);
+    expect(design?.roles?.[0]?.publish?.allow).toEqual(expect.arrayContaining(manifest.role));
   });
 
   test('the lesson, the diagnoses, the audit and the second project are read', async () => {

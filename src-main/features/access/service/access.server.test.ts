@@ -56,11 +56,9 @@ test('the running servers take over new accounts, and what they share', async ()
 
 test('a renamed user keeps its password, and a new user with the old name does not get it', async () => {
   const state = lab.topic('access.state', null);
-  const { access } = await until(
-    'the state has the users',
-    () => state.value.access.accounts.length === 2 && state.value,
+  const renamed = Access.parse(
+    await until('the state has the users', () => state.value.accounts.length === 2 && state.value),
   );
-  const renamed = structuredClone(access);
   const { users } = renamed.accounts[0]!;
   users.push({ ...users[0]!, name: 'anna' });
   users[0] = { ...users[0]!, passwordOf: undefined };

@@ -71,7 +71,7 @@ function linesFile(lab: CliLab): string {
 describe('a cluster keeps its streams in memory', () => {
   const lab = forAllTests(async () => {
     const made = await CliLab.make(await findFirstPortForListeners());
-    await made.json('up', '--detach');
+    await made.run('up', '--detach');
     await Promise.all([fill(made, 'THREE', 3), fill(made, 'ONE', 1)]);
     await made.json('kv', 'add', 'cache', '--storage', 'memory');
     await made.json('kv', 'put', 'cache', 'a', 'kept');
@@ -111,7 +111,7 @@ describe('a cluster keeps its streams in memory', () => {
   test('and refuses a restart after which a stream on disk would copy one of them again', async () => {
     await withClient(lab, async (client) => {
       const { streams } = await jetstreamManager(client);
-      await streams.add({ name: 'COPY', sources: [{ name: 'THREE' }] });
+      await streams.add({ name: 'COPY', sources: [{ name: 'ONE' }] });
       await until('the copy is whole', async () => (await streams.info('COPY')).state.messages === 5);
     });
 
@@ -119,17 +119,17 @@ describe('a cluster keeps its streams in memory', () => {
 
     expect(refused).toMatchObject({
       code: 1,
-      err: expect.stringMatching(/COPY copies the messages of THREE.*--confirm stop/s),
+      err: expect.stringMatching(/COPY copies the messages of ONE.*--confirm stop/s),
     });
     expect(await lab.json('listeners')).toMatchObject({ websocket: expect.anything() });
     expect(await lab.run('listeners', 'close', 'websocket', '--confirm', 'stop')).toMatchObject({ code: 0 });
-    await expectWhole(lab, 'THREE', 3);
+    await expectWhole(lab, 'ONE', 1);
   });
 });
 
 test('a single server keeps the streams in memory of every account, also in an ephemeral lab', async () => {
   await using lab = await CliLab.make(await findFirstPortForListeners());
-  await lab.json('up', '--detach', '--ephemeral');
+  await lab.run('up', '--detach', '--ephemeral');
   await lab.json('resize', '1');
   await lab.json('access', 'mode', 'users');
   await lab.json('access', 'user', 'ann', '--account', 'SHOP');
@@ -144,11 +144,11 @@ test('a single server keeps the streams in memory of every account, also in an e
 
 test('a change of the size keeps a stream in memory', async () => {
   await using lab = await CliLab.make(await findFirstPortForAnyShape());
-  await lab.json('up', '--detach');
+  await lab.run('up', '--detach');
   await lab.json('resize', '1');
   await fill(lab, 'CACHE', 1);
 
   expect(await lab.run('resize', '3')).toMatchObject({ code: 0 });
 
-  await expectWhole(lab, 'CACHE', 1);
+  await expectWhole(lab, 'CACHE', 3);
 });

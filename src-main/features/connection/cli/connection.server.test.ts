@@ -84,7 +84,7 @@ test('lists the contexts and own connections without a lab', async () => {
 
   expect(code).toBe(0);
   expect(out).toMatch(/^mine +nats:\/\/127\.0\.0\.1:\d+ +password +made in Jetlab$/m);
-  expect(out).toMatch(/^shop +nats:\/\/127\.0\.0\.1:\d+ +password +selected$/m);
+  expect(out).toMatch(/^shop +nats:\/\/127\.0\.0\.1:\d+ +password +changes are allowed until .+, selected$/m);
   expect(out).not.toContain('right');
 });
 

@@ -63,7 +63,7 @@ test.for([{ url: 'nats://localhost:PORT' }, { user: 'root', password: 'x' }, { j
 
 test('only the lab of this workspace is exempt, and only until the user locks it', async () => {
   await using other = await CliLab.up();
-  await cli.json('up', '--detach');
+  await cli.run('up', '--detach');
   writeContext('mine', { url: `nats://localhost:${cli.firstPort}` });
   writeContext('other', { url: `nats://localhost:${other.firstPort}` });
 

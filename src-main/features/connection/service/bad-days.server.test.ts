@@ -4,7 +4,7 @@ import { ConfiguredServer, findTestBlock, oldServerProgram } from '#broker/testi
 import type { ConnectionId } from '#domain/connection/connection.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { openLine } from './testing/open-line.ts';
-import { openWith, valueOf } from './testing/open-with.ts';
+import { allowChanges, openWith, valueOf } from './testing/open-with.ts';
 
 const old = await oldServerProgram();
 
@@ -61,6 +61,7 @@ test.skipIf('absent' in old)('a server that was replaced by an older one refuses
   }
   await using line = await openLine(today.clientPort);
   await using lab = await openWith({ shop: { url: `127.0.0.1:${line.port}` } });
+  await allowChanges(lab, 'shop');
   const shop = lab.core.hostFor('app', 'context/shop');
   const stop = shop.watch('stream.list', null, () => undefined);
   await valueOf(shop, 'stream.list', null, ([stream]) => stream?.name === 'NEW');
@@ -114,11 +115,7 @@ test('two connections to one cluster work side by side, each with its own permis
   await using lab = await openWith({ careful: { url }, free: { url } });
   const careful = lab.core.hostFor('app', 'context/careful');
   const free = lab.core.hostFor('app', 'context/free');
-  await lab.call('connection.setMayChange', {
-    id: 'context/careful' as ConnectionId,
-    mayChange: false,
-    confirm: '',
-  });
+  await allowChanges(lab, 'free');
   const stops = [careful, free].map((host) => host.watch('stream.list', null, () => undefined));
   const stream = { ...newStreamConfig('event-log'), name: 'ORDERS', subjects: ['orders'], num_replicas: 1 };
 

@@ -25,10 +25,7 @@ export const Resized = z.object({
    * how far they had copied.
    */
   recopied: z.array(z.string()).optional(),
-  /**
-   * The consumers that may deliver acked messages again, as `STREAM/NAME`. They had acked messages above their ack
-   * floor, but a snapshot taken in a cluster stores only the ack floor.
-   */
+  /** The consumers that deliver acked messages again, as `STREAM/NAME`, because their acks could not be kept. */
   rewound: z.array(z.string()).optional(),
   /** The streams that lost a `node:` tag of their placement, because the lab no longer has that node. */
   unplaced: z.array(z.string()).optional(),
@@ -44,10 +41,7 @@ export function describeResized(resized: Resized): string[] {
     ...kept.map((state) => describeKept('The earlier lab', state)),
     ...emptied.map((stream) => `${stream} is stored in memory, so it moved without its messages.`),
     ...recopied.map((stream) => `${stream} was empty, so it copies the messages of its sources again.`),
-    ...rewound.map(
-      (consumer) =>
-        `${consumer} has unacked messages. It may deliver the ones after them again, even if they were acked.`,
-    ),
+    ...rewound.map((consumer) => `${consumer} delivers the acked messages above its ack floor again.`),
     ...unplaced.map((stream) => `${stream} has lost its placement on a node that the lab no longer has.`),
     ...unreplicated.map(
       (label) => `${label} is not yet on all its replicas. Until it is, the loss of its leader loses data.`,

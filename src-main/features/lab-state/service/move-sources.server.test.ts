@@ -41,7 +41,14 @@ test('sources and mirrors continue where they were when the lab is resized', asy
   const consumer = await jetstream(client).consumers.get('A', 'w');
   for await (const message of await consumer.fetch({ max_messages: 2 })) if (message.seq === 2) await message.ackAck();
 
-  expect(await host.call('lab.resize', { size: 1 })).toMatchObject({ recopied: ['PURGED'], rewound: ['A/w'] });
+  await expect(host.call('lab.resize', { size: 1 })).rejects.toMatchObject({
+    code: 'restart-loses-data',
+    message: expect.stringContaining('PURGED is empty'),
+  });
+  expect(await host.call('lab.resize', { size: 1, acceptsLoss: true })).toMatchObject({
+    recopied: ['PURGED'],
+    rewound: [],
+  });
   await expectEachOnce('a3', 'z2');
   await host.call('lab.resize', { size: 3 });
   await expectEachOnce('a4', 'z3');

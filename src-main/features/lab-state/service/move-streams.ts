@@ -6,8 +6,6 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import { originsFirst } from '#features/stream/model/origins-first.ts';
 import { losesSourcePositions } from '#features/stream/model/source-position.ts';
-import { consumerDetail } from '#features/stream/service/consumer-info.ts';
-import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { createStream } from '#features/stream/service/create-stream.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import { keepSourcePositions } from '#features/stream/service/snapshot/keep-source-positions.ts';
@@ -16,7 +14,6 @@ import { restoreSnapshot } from '#features/stream/service/snapshot/restore-snaps
 import { takeSnapshot } from '#features/stream/service/snapshot/take-snapshot.ts';
 import { takesSnapshot } from '#features/stream/service/snapshot/takes-snapshot.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
-import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import type { WorkTracker } from './work-tracker.ts';
 
@@ -106,8 +103,8 @@ export class StreamMove {
         this.#work.more(bytes - reported);
         reported = bytes;
       };
-      await takeSnapshot(at, config.name, { into, consumers: true, signal, onProgress });
-      this.rewound.push(...(await withLaterAcks(at, config.name, signal)));
+      const { repeats = [] } = await takeSnapshot(at, config.name, { into, consumers: true, signal, onProgress });
+      this.rewound.push(...repeats.map(({ consumer }) => `${config.name}/${consumer}`));
       if (config.sources?.length) {
         const origins = streams.filter((stream) => stream.edge === edge);
         const createdAt = new Map(origins.map((origin) => [origin.config.name, Date.parse(origin.created)]));
@@ -169,16 +166,4 @@ export class StreamMove {
   async [Symbol.asyncDispose](): Promise<void> {
     await rm(this.#dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 });
   }
-}
-
-/** Returns the stream's consumers that may have acked messages above their ack floor, as `STREAM/NAME`. */
-async function withLaterAcks(account: AccountSession, stream: string, signal: AbortSignal): Promise<string[]> {
-  const consumers = await retryDuringElection(signal, () => listConsumers(account, stream, 'LIST'));
-  return consumers
-    .map(consumerDetail)
-    .filter(
-      ({ figures: { delivered, ack_floor: floor, num_ack_pending: open } }) =>
-        open > 0 && delivered.stream_seq - floor.stream_seq > open,
-    )
-    .map(({ name }) => `${stream}/${name}`);
 }

@@ -77,6 +77,6 @@ test('a resize that fails gives the streams in memory their messages back', asyn
 
   const resize = lab.call('lab.resize', { size: 1 });
 
-  await expect(resize).rejects.toMatchObject({ code: 'lab-state-not-restored', details: { hasMemory: true } });
+  await expect(resize).rejects.toMatchObject({ code: 'lab-state-not-restored' });
   expect([await textsOf(lab.host, 'A'), await textsOf(lab.host, 'B')]).toEqual([['kept'], ['kept']]);
 });

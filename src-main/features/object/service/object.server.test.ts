@@ -4,8 +4,7 @@ import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
 import { openAccount } from '#core/testing/open-account.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { newObjectBucketDraft, objectDraftOf, type ObjectBucketDraft } from '../model/object-bucket.ts';
+import { newObjectBucketDraft, type ObjectBucketDraft } from '../model/object-bucket.ts';
 import { createBucket, replicaNodesOf, sealBucket } from './buckets.ts';
 import { findMeta, getObject, resolveObject } from './find-object.ts';
 import { findOrphans } from './leftovers.ts';
@@ -196,13 +195,6 @@ test('continues an upload after the stream leader was killed, with every chunk s
   expect(seen.at(-1)?.waitsForQuorum).toBe(false);
   expect(sha(await read('killed', 'firmware.bin'))).toBe(sha(bytes));
 });
-
-async function draftOf(name: string): Promise<ObjectBucketDraft> {
-  const { config } = await account.request(`$JS.API.STREAM.INFO.OBJ_${name}`, {}, { request: 'the test' });
-  const draft = objectDraftOf(config as StreamConfig);
-  if (draft === null) throw new Error(`${name} is no bucket`);
-  return draft;
-}
 
 async function bucket(name: string, change: Partial<ObjectBucketDraft> = {}): Promise<void> {
   await createBucket(account, { ...newObjectBucketDraft(), bucket: name, ...change });

@@ -347,7 +347,7 @@ test("a program with Play's address never reaches the user's streams, whatever i
     .end('PUB mine.raw 0\r\n\r\nCONNECT {"user":"lab","pass":"lab"}\r\nPUB mine.raw 0\r\n\r\n');
   await until('all arrive in Play', () => heard.getReceived() === 4);
   await play.until('it is connected', () => own()?.isConnected);
-  expect((await jetstream(plain).publish('orders.eu.created', '{}')).stream).toBe('ORDERS');
+  expect((await jetstream(plain).publish('orders.eu.created', '{}', { msgID: 'own' })).stream).toBe('ORDERS');
   await lab.call('node.kill', { node: 'n1' });
   await until('it has moved', () => !first.endsWith(plain.getServer()) && plain.info?.server_name !== 'n1');
   plain.publish('mine.moved');

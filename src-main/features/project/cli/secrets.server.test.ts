@@ -25,7 +25,7 @@ const lab = forAllTests(async () => {
       `jetlab: request\nname: ${name}\nsubject: ${subject}\nhow: jetstream\n${fields}\n`,
     );
   }
-  await made.json('request', 'run', folder);
+  expect(await made.run('request', 'run', folder)).toMatchObject({ code: 0 });
   return made;
 });
 

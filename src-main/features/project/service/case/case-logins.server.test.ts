@@ -64,17 +64,18 @@ test.each([
   const there = await lab.call('case.open', { path });
   await using opened = await TestCore.ready({ workspace: there.workspace, project: join(there.folder, 'jetlab.yaml') });
   const project = opened.topic('project.value', null);
-  const arrival = await until('the data has arrived', () => project.value?.arrival?.isOver && project.value.arrival, {
-    timeoutMs: 90_000,
-  });
+  const arrival = await until('the data has arrived', () => project.value?.arrival?.isOver && project.value.arrival);
   const renewed = await logIn(opened, accessOf(opened), 'SHOP', 'ann');
   const { state } = await until('ORDERS answers', async () => (await jetstreamManager(renewed)).streams.info('ORDERS'));
   await renewed.close();
 
   expect(arrival.problems).toEqual([]);
   expect(state.messages).toBe(1);
-  await expect(logIn(opened, old, 'SHOP', 'ann')).rejects.toThrow(/authoriz/i);
-  if (kind.mode === 'operator') await expect(logIn(opened, old, 'LAB', 'lab')).rejects.toThrow(/authoriz/i);
+  const theirs = accessOf(opened);
+  await opened.call('lab.stop', null);
+  await lab.call('lab.start', null);
+  await expect(logIn(lab, theirs, 'SHOP', 'ann')).rejects.toThrow(/authoriz/i);
+  if (kind.mode === 'operator') await expect(logIn(lab, theirs, 'LAB', 'lab')).rejects.toThrow(/authoriz/i);
 });
 
 test('the search for secrets reads old messages, the end of large ones, deleted ones and other accounts', async () => {

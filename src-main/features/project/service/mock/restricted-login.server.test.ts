@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { ConfiguredServer } from '#broker/testing/index.ts';
-import { openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
+import { allowChanges, openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
 
 test('a mock says what its login may not subscribe to or publish', async () => {
   await using server = await ConfiguredServer.start(`authorization { users: [
@@ -14,6 +14,7 @@ test('a mock says what its login may not subscribe to or publish', async () => {
   const root = await server.connect({ user: 'root', pass: 'root' });
   await (await jetstreamManager(root)).streams.add({ name: 'ORDERS', subjects: ['orders.*'] });
   await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
+  await allowChanges(lab, 'shop');
   const shop = lab.core.hostFor('app', 'context/shop');
   await valueOf(shop, 'stream.list', null, (list) => list.length > 0);
   const start = (fields: string) =>
@@ -43,6 +44,7 @@ test.skipIf(process.platform === 'win32').for(['', 'service: { name: pay }'])(
     await deny('other');
     await using server = await ConfiguredServer.start(`include "../${basename(folder.path)}/users.conf"`);
     await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
+    await allowChanges(lab, 'shop');
     const shop = lab.core.hostFor('app', 'context/shop');
     await shop.call('mock.start', {
       name: 'a.yaml',

@@ -1,7 +1,7 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { ConfiguredServer, until } from '#broker/testing/index.ts';
-import { openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
+import { allowChanges, openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
 import { failures, notesOf } from '../../model/request/outcome.ts';
 
 test('what a login may not send or read does not pass', async () => {
@@ -15,6 +15,7 @@ test('what a login may not send or read does not pass', async () => {
   await jetstream(root).publish('orders.other');
   await manager.consumers.add('ORDERS', { durable_name: 'c', ack_policy: 'explicit', filter_subject: 'orders.new' });
   await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
+  await allowChanges(lab, 'shop');
   const shop = lab.core.hostFor('app', 'context/shop');
   await valueOf(shop, 'stream.list', null, (list) => list.length > 0);
   const reasons = async (fields: string) => {
@@ -50,6 +51,7 @@ test('a denied inbox is no refusal of the message, and no silence', async () => 
   const manager = await jetstreamManager(await server.connect({ user: 'root', pass: 'root' }));
   await manager.streams.add({ name: 'ORDERS', subjects: ['orders'] });
   await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'app', password: 'app' } });
+  await allowChanges(lab, 'shop');
   const shop = lab.core.hostFor('app', 'context/shop');
   const cases = ['expect: { refused: true }', 'expect: { refused: may not }', 'how: request\nexpect: { answers: 0 }'];
 

@@ -123,7 +123,7 @@ test('any series of changes to the files ends in the lab that a first set-up giv
   expect((await lab.call('stream.get', { name: 'KEEP' })).state.messages).toBe(1);
 });
 
-test('the logins of a project reach the lab, and a restart that empties a stream in memory must be confirmed', async () => {
+test('the logins of a project reach the lab, and their restart keeps a stream in memory', async () => {
   using folder = tempFolder();
   const file = join(folder.path, 'jetlab.yaml');
   const writeLogins = (logins: string) =>
@@ -142,18 +142,15 @@ test('the logins of a project reach the lab, and a restart that empties a stream
   writeLogins('{ users: [{ name: web }] }');
   expect(await lab.call('project.setUp', { apply: true, confirm: [] })).toMatchObject({
     applied: [
+      { name: 'logins', does: 'update' },
       { name: 'web', does: 'update' },
       { name: 'old', does: 'delete' },
     ],
-    changes: [{ name: 'logins', question: expect.stringContaining('FAST (1 message)') }],
-    failures: [{ code: 'set-up-unconfirmed' }],
-  });
-  await expect(as('old')).rejects.toThrow(/Authorization/i);
-  expect(await lab.call('project.setUp', { apply: true, confirm: ['logins'] })).toMatchObject({
     changes: [],
     failures: [],
   });
-  await lab.connect();
+  await expect(as('old')).rejects.toThrow(/Authorization/i);
+  expect((await (await jetstreamManager(await lab.connect())).streams.info('FAST')).state.messages).toBe(1);
 
   writeLogins('{ users: [{ name: web, password: s3cret }] }');
   await expect(lab.call('project.setUp', null)).rejects.toThrow(/password/);

@@ -50,7 +50,7 @@ test('a cluster starts as its project says, names what it leaves out, and a rese
   expect(String(await once(page, 'message'))).toMatch(/^INFO .*"server_name":"n3"/);
   page.send('CONNECT {"name":"page","verbose":false}\r\nPING\r\n');
   await once(page, 'message');
-  await expect(watch.verdict()).rejects.toMatchObject({ code: 'program-not-watched' });
+  expect(await watch.verdict()).toMatchObject({ mistakes: [] });
   watch.stop();
   await using client = await connect({ servers: cluster.urls });
   const [manager, js] = [await jetstreamManager(client), jetstream(client)];
