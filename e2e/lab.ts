@@ -1,10 +1,12 @@
-import { spawn, type ChildProcess } from 'node:child_process';
+import { execFile, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { promisify } from 'node:util';
 
 const WEB_ENTRY = join(import.meta.dirname, '../out/main/web.js');
+const CLI_ENTRY = join(import.meta.dirname, '../out/main/cli.js');
 const HOST_TIMEOUT_MS = 60_000;
 
 /** The built app with its own workspace and ports, as `npm start -- --web` runs it. */
@@ -45,6 +47,12 @@ export class Lab {
     const folder = join(this.workspace, 'config/nats/context');
     await mkdir(folder, { recursive: true });
     await writeFile(join(folder, `${name}.json`), JSON.stringify(fields));
+  }
+
+  /** Allows changes through a context, as a user does in a terminal. */
+  async allowChanges(name: string): Promise<void> {
+    const words = [CLI_ENTRY, 'connection', 'allow', name, '--workspace', this.workspace];
+    await promisify(execFile)(process.execPath, words, { env: { ...process.env, ...this.env } });
   }
 
   get pid(): number {

@@ -55,7 +55,7 @@ test('a user edits logins as a table, asks what they allow, and connects with a 
   });
 });
 
-test('the window warns before a restart empties a stream in memory', async ({ app, lab }) => {
+test('the window warns before a stop empties a stream in memory', async ({ app, lab }) => {
   const { page } = app;
   await app.ready();
   const application = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
@@ -64,10 +64,6 @@ test('the window warns before a restart empties a stream in memory', async ({ ap
   await application.request('cache', 'mine');
   await application.close();
   const warning = /empties the streams in memory: CACHE \(1 message\)/;
-
-  await app.command('version of nats-server');
-  await expect(page.getByText(warning)).toBeVisible();
-  await page.keyboard.press('Escape');
 
   await app.command('stop all');
   await expect(page.getByText(/This stops the lab/)).toHaveText(warning);

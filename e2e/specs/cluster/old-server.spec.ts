@@ -78,6 +78,7 @@ async function walk(app: App, lab: Lab, server: ConfiguredServer): Promise<void>
   await (await new Kvm(connection).create('settings')).put('colour', 'blue');
   await (await new Objm(connection).create('files')).putBlob({ name: 'a.txt' }, new TextEncoder().encode('hello'));
   await lab.addContext('old', { url: `127.0.0.1:${server.clientPort}` });
+  await lab.allowChanges('old');
   const { page } = app;
   const raw = rawErrors(page);
   await app.ready();

@@ -69,6 +69,15 @@ test('a user opens a context of the nats command line, and copies a stream into 
     await expect(page.getByRole('heading', { name: 'The log of each node belongs to the lab' })).toBeVisible();
   });
 
+  await test.step('the connection is read-only, until the user types its name', async () => {
+    await app.open('Connect');
+    await page.getByRole('button', { name: 'Allow changes on shop' }).click();
+    const dialog = page.getByRole('alertdialog', { name: 'Allow changes on shop' });
+    await dialog.getByRole('textbox').fill('shop');
+    await dialog.getByRole('button', { name: 'Allow changes' }).click();
+    await expect(dialog).toBeHidden();
+  });
+
   await test.step('the palette offers nothing that only the lab can do', async () => {
     await page.keyboard.press('ControlOrMeta+k');
     const palette = page.getByRole('dialog');

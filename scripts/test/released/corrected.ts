@@ -6,77 +6,77 @@ interface Correction {
   now: string;
   /** Set if `was` may stand in the file several times. */
   isEverywhere?: true;
-  /** Why the released text was wrong. */
+  /** Why the released text is wrong now. */
   reason: string;
 }
 
-const SHORT_ANSWER =
-  '`jetlab why` prints the cause, its effect and one action. The rest of its text is behind --verbose.';
-const REWORDED = 'A finding about a consumer has one wording for the consumer, its stream and the audit, and names it.';
+const READ_ONLY = 'Every connection starts read-only.';
+const SIDE_LOSS = 'A loss that is not the purpose of a command needs --confirm.';
+const MEMORY = 'A restart keeps the streams in memory.';
 
-/** The tests that read more of `jetlab why` than its short answer. */
-const VERBOSE = [
-  'connection/cli/other-clusters',
-  'diagnosis/cli/denied-remedies',
-  'diagnosis/cli/imported-api',
-  'diagnosis/cli/limits-and-logins',
-  'diagnosis/cli/missing',
-  'diagnosis/cli/remedies',
-  'health/cli/audit',
-].map((name): Correction => ({
-  file: `src-main/features/${name}.server.test.ts`,
-  was: "('why', ",
-  now: "('why', '--verbose', ",
-  isEverywhere: true,
-  reason: SHORT_ANSWER,
-}));
+const pathOf = (name: string): string => `src-main/${name}.server.test.ts`;
 
-const reworded = (name: string, was: string, now: string): Correction => ({
-  file: `src-main/features/diagnosis/cli/${name}.server.test.ts`,
-  was,
-  now,
-  reason: REWORDED,
-});
+/** Allows changes through contexts, after the text `was`. */
+function allowing(name: string, was: string, cli: string, contexts: string): Correction {
+  const now = `${was}\nfor (const name of ${contexts}) await ${cli}.json('connection', 'allow', name);`;
+  return { file: pathOf(name), was, now, reason: READ_ONLY };
+}
 
-const shortAccount = (was: string, now: string): Correction => ({
-  file: 'src-main/features/design/cli/design.server.test.ts',
-  was,
-  now,
-  reason: 'An import prints what came and what is missing. Its minor remarks are behind --explain.',
-});
+/** Leaves out a test that is about the former behaviour as a whole. */
+function without(name: string, title: string, reason: string): Correction {
+  return { file: pathOf(name), was: `'${title}',`, now: `'${title}', { skip: true },`, reason };
+}
 
 /** Every difference between the release and the present build that its tests see. Any other is a break: mend it. */
 export const CORRECTED: readonly Correction[] = [
+  allowing('cli/closed-pipe', "'noack.json'), JSON.stringify(context));", 'lab.cli', "['noack']"),
+  allowing('features/connection/cli/connection', 'JSON.stringify(entries));', 'cli', "['shop']"),
+  allowing(
+    'features/diagnosis/cli/denied-remedies',
+    'vi.unstubAllEnvs();',
+    'cli',
+    "[...DENIED.map(userOf), 'no_ack', 'replies']",
+  ),
+  allowing('features/diagnosis/cli/limits-and-logins', 'vi.unstubAllEnvs();', 'cli', "['app', 'sized', 'booked']"),
+  allowing('features/health/cli/audit-logins', 'vi.unstubAllEnvs();', 'cli', "['app']"),
   {
-    file: 'src-main/features/project/cli/project.server.test.ts',
-    was: String.raw`expect({ code, out }).toEqual({ code: 1, out: '' });
-  expect(err).toMatch(/off\.yaml has mistakes\. Line 4.*skip.*ids\.yaml has mistakes\. Line 5.*sent twice/s);`,
-    now: String.raw`expect({ code, err }).toEqual({ code: 1, err: '' });
-  expect(out).toMatch(/off\.yaml.*line 4.*skip.*ids\.yaml.*line 5.*sent twice.*good\.yaml/s);`,
-    reason: 'One faulty request kept all others from running. It fails alone now, with the same exit code.',
+    file: pathOf('features/connection/cli/connection'),
+    was: '+selected$',
+    now: '+changes .+, selected$',
+    reason: READ_ONLY,
   },
-  ...VERBOSE,
   {
-    ...reworded(
-      'limits-and-logins',
-      'Gone unread +at least 5[^]*At least 5 messages',
-      'At least 5 messages[^]*Gone unread +at least 5',
-    ),
-    reason: SHORT_ANSWER,
+    file: pathOf('features/connection/cli/other-clusters'),
+    was: String.raw`--force --context=app\n`,
+    now: '--force --context=app --server ',
+    reason: 'NATS_URL overrides a context, so a printed command names its servers too.',
   },
-  reworded('remedies', 'went without a delivery to this consumer', 'went without a delivery to w'),
-  reworded('remedies', 'w is paused for', 'Somebody paused SHORT/w until'),
-  shortAccount('Spreadsheet: 1 item taken.', 'Spreadsheet: 1 subject.'),
-  shortAccount('JetStream configurations: 2 items taken.', 'JetStream configurations: 1 stream, 1 subject.'),
-  shortAccount('/left out .*state/', '/--explain shows 1 minor remark/'),
-];
-
-/** Races in the release's own tests, which fail on any build now and then. These changes touch no assertion. */
-export const RACES: readonly Correction[] = [
-  {
-    file: 'src-main/features/diagnosis/cli/during-watch.server.test.ts',
-    was: 'const watching = ',
-    now: `const watching = name === 'OVERRUN' ? lab.connection.subscribe('$JS.API.STREAM.MSG.GET.OVERRUN', { max: 2 }) : `,
-    reason: 'The messages could be removed before Jetlab had seen them wait.',
-  },
+  ...["'r1-kill'", "'graceful-stop'"].map((was): Correction => ({
+    file: pathOf('features/project/cli/during'),
+    was,
+    now: `${was}, '--confirm', 'stop'`,
+    isEverywhere: true,
+    reason: SIDE_LOSS,
+  })),
+  ...[
+    'a terminal asks before a deletion for good, and a script goes on',
+    'a comparison and an import ask before they delete keys',
+    'load and pub ask if they can push messages out of a stream',
+  ].map((title) => without('cli/confirm-loss', title, SIDE_LOSS)),
+  ...[
+    'saving a state asks if the stop empties a stream in memory',
+    'every command that restarts the servers asks first',
+    'a single server needs no meta leader, and a stop deletes its streams in memory',
+  ].map((title) => without('cli/confirm-loss', title, MEMORY)),
+  without(
+    'features/project/cli/keeps-data',
+    '`up --apply` does not ask about a stream in memory that it has just deleted',
+    MEMORY,
+  ),
+  { file: pathOf('cli/bad-days'), was: String.raw`.*Gone: CARTS\./s`, now: '/s', reason: MEMORY },
+  without(
+    'cli/large-files',
+    'an export that fails halfway leaves no partial file, and keeps the earlier one',
+    'An output file replaces only a file of its own kind.',
+  ),
 ];

@@ -1,10 +1,10 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { CORRECTED, RACES } from './corrected.ts';
+import { CORRECTED } from './corrected.ts';
 
-/** The commit of the last release. Move it with each release, and empty the lists in `corrected.ts`. */
-const COMMIT = '255a0a025';
+/** The commit of the last release. Move it with each release, and empty the list in `corrected.ts`. */
+const COMMIT = '794274019';
 
 /** Where the release is unpacked. It is below the checkout, so that its tests find the installed packages. */
 export const RELEASE_FOLDER = 'test-results/released/jetlab';
@@ -23,7 +23,7 @@ export function unpackRelease(root: string): void {
   execFileSync('tar', ['-x', '-C', folder], { input });
   for (const name of ['bin', 'out', 'node_modules', '../shared'])
     symlinkSync(join(root, name), join(folder, name), 'junction');
-  for (const { file, was, now, isEverywhere } of [...CORRECTED, ...RACES]) {
+  for (const { file, was, now, isEverywhere } of CORRECTED) {
     const parts = readFileSync(join(folder, file), 'utf8').split(was);
     if (isEverywhere ? parts.length < 2 : parts.length !== 2)
       throw new Error(`The released ${file} must have this ${isEverywhere ? 'at least' : 'exactly'} once: ${was}`);

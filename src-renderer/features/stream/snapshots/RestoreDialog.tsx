@@ -29,6 +29,8 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
   const copies = useAnswer('stream.brokenCopies', asked, { quietMs: 200 });
   const restore = () =>
     run(async () => {
+      // The user can be faster than the list of broken copies, and must see it before the restore.
+      if (asked && !copies.isCurrent && (await host.call('stream.brokenCopies', asked)).length > 0) return;
       await host.call('stream.restore', { folder, name: name.trim() === '' ? null : name.trim() });
       onClose();
       navigate(SNAPSHOTS);
@@ -43,7 +45,7 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
           size="lg"
           variant="primary"
           busy={isBusy}
-          isDisabled={asked === undefined || !copies.isCurrent || isTaken}
+          isDisabled={asked === undefined || isTaken}
           onPress={() => void restore()}
         >
           Restore
