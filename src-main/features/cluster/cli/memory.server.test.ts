@@ -2,20 +2,16 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
-import { connect, type ConnectionOptions } from '@nats-io/transport-node';
+import { connect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
 import { describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { findFirstPortForListeners } from '#broker/testing/free-block.ts';
 import { findFirstPortForAnyShape, until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
 
-async function withClient<T>(
-  lab: CliLab,
-  work: (client: Awaited<ReturnType<typeof connect>>) => Promise<T>,
-  login: ConnectionOptions = {},
-) {
-  const client = await connect({ servers: `127.0.0.1:${lab.firstPort}`, ...login });
-  return work(client).finally(() => client.close());
+async function withClient<T>(lab: CliLab, work: (client: NatsConnection) => Promise<T>, login: ConnectionOptions = {}) {
+  await using client = await connect({ servers: `127.0.0.1:${lab.firstPort}`, ...login });
+  return await work(client);
 }
 
 /** Five messages, of which the consumer has acked the first and the third, and waits for the ack of the second. */

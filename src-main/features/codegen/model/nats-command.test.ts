@@ -93,5 +93,5 @@ test('an edit does not switch on the acks of a stream that sends none', () => {
 
 test('a new stream gets as many replicas as Jetlab gives it', () => {
   expect(shown('stream add S --subjects a', { ...shop, replicas: 3 })).toContain(' --replicas=3 ');
-  expect(shown('stream add S --subjects a --replicas 1', { ...shop, replicas: 3 })).not.toContain('--replicas=3');
+  expect(shown('stream add S --subjects a --replicas 1', { ...shop, replicas: 3 })).toBeNull();
 });

@@ -84,7 +84,8 @@ function ofStream([verb, name = '', ...rest]: Words): Words[] | null {
     return [['stream', 'purge', name, ...(rest[0] === '--subject' ? [`--subject=${rest[1]}`] : [])]];
   if (verb === 'add') {
     const [, subject = ''] = rest;
-    return subject.includes(',') ? null : [['stream', 'add', name, `--subjects=${subject}`, '--defaults']];
+    if (rest.length > 2 || subject.includes(',')) return null;
+    return [['stream', 'add', name, `--subjects=${subject}`, '--defaults']];
   }
   const options = verb === 'edit' ? optionsFor(STREAM_FIELDS, rest) : null;
   return options && [['stream', 'edit', name, ...options, '--force']];

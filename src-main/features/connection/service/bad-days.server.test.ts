@@ -1,7 +1,6 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { ConfiguredServer, findTestBlock, oldServerProgram } from '#broker/testing/index.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { openLine } from './testing/open-line.ts';
 import { allowChanges, openWith, valueOf } from './testing/open-with.ts';

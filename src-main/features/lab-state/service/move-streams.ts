@@ -103,7 +103,7 @@ export class StreamMove {
         this.#work.more(bytes - reported);
         reported = bytes;
       };
-      const { repeats = [] } = await takeSnapshot(at, config.name, { into, consumers: true, signal, onProgress });
+      const { repeats } = await takeSnapshot(at, config.name, { into, consumers: true, signal, onProgress });
       this.rewound.push(...repeats.map(({ consumer }) => `${config.name}/${consumer}`));
       if (config.sources?.length) {
         const origins = streams.filter((stream) => stream.edge === edge);
