@@ -121,6 +121,15 @@ describe('a cluster keeps its streams in memory', () => {
     expect(await lab.run('listeners', 'close', 'websocket', '--confirm', 'stop')).toMatchObject({ code: 0 });
     await expectWhole(lab, 'ONE', 1);
   });
+
+  test('and refuses to restart nodes while one is down that a stream needs for its majority', async () => {
+    await lab.json('stop', 'n1');
+    const refused = await lab.run('listeners', 'open', 'websocket');
+    await lab.json('start', 'n1');
+
+    expect(refused).toMatchObject({ code: 1, err: expect.stringMatching(/THREE.*jetlab start n1/s) });
+    await expectWhole(lab, 'THREE', 3);
+  });
 });
 
 test('a single server keeps the streams in memory of every account, also in an ephemeral lab', async () => {

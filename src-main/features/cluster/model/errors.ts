@@ -1,4 +1,5 @@
 import { defineErrors } from '#domain/errors.ts';
+import { formatFew } from '#domain/text/count.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 
 const catalogue = {
@@ -9,6 +10,10 @@ const catalogue = {
   'server-version-refused': (d: { version: string; reason: string }) => ({
     message: `The lab does not run with nats-server ${d.version}. ${d.reason}`,
     help: 'The nodes have their former version again. Read the log of the node, or choose another version.',
+  }),
+  'restart-needs-nodes': (d: { streams: string[]; down: string[] }) => ({
+    message: `The nodes must restart one by one. Without ${d.down.join(' and ')}, that takes the majority from the streams in memory: ${formatFew(d.streams)}.`,
+    help: `Nothing was changed. Run ${d.down.map((node) => `\`jetlab start ${node}\``).join(' and ')} first.`,
   }),
   'restart-loses-data': (d: { loss: string }) => ({
     message: d.loss,

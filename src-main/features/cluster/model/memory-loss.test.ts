@@ -9,6 +9,7 @@ const held = (name: string, over: Partial<HeldStream> = {}): HeldStream => ({
   isInMemory: true,
   messages: 3,
   holders: ['n1', 'n2', 'n3'],
+  replicas: 3,
   isOnSingleServer: false,
   noSnapshot: null,
   sourcedBy: [],

@@ -25,6 +25,7 @@ export interface HeldStream {
   messages: number;
   /** The running nodes that have a replica. */
   holders: NodeName[];
+  replicas: number;
   /** Whether its server is in no cluster. Such a server forgets even the configuration of a stream in memory. */
   isOnSingleServer: boolean;
   /** Why the servers take no snapshot of it now, as the end of a sentence; `null` if they do. */
@@ -84,6 +85,18 @@ export function describeMemoryLoss(
       (hasData(stream) || written.includes(stream.label)),
   );
   return lost.length === 0 ? null : describeEmptied(lost);
+}
+
+/**
+ * The streams in memory that would stay without a leader after these nodes have restarted. A restarted node is empty,
+ * and gets the messages only from a majority of the other replicas.
+ */
+export function lackingMajority(streams: readonly HeldStream[], stops: Stops): string[] {
+  if (stops === 'all' || stops === 'move') return [];
+  return streams
+    .filter(({ isInMemory, holders }) => isInMemory && (stops === 'in-turn' || holders.includes(stops.node)))
+    .filter(({ holders, replicas }) => holders.length < replicas && holders.length - 1 <= replicas / 2)
+    .map(({ label }) => label);
 }
 
 function losesEveryReplica(holders: readonly NodeName[], stops: Stops): boolean {

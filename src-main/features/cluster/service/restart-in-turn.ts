@@ -35,8 +35,11 @@ async function restartEach(lab: LabService, { change, before, by }: Change): Pro
   });
   const changed: NodeName[] = [];
   for (const node of lab.status.allNodes.filter((node) => lab.status.state(node).at === 'ready')) {
-    await cluster.restartNode(node, by).catch(() => undefined);
-    const state = await lab.status.whenSettled(node);
+    // If clients are not blocked, they can have created a stream in memory since the first node restarted.
+    const state = await lab.memory.across({ stops: { node }, acceptsLoss: true }, async () => {
+      await cluster.restartNode(node, by).catch(() => undefined);
+      return lab.status.whenSettled(node);
+    });
     if (state.at === 'ready') {
       changed.push(node);
       continue;

@@ -2,6 +2,7 @@ import { checkConfig } from '#broker/config/check-config.ts';
 import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import type { ServerVersion } from '#domain/lab/server-version.ts';
+import { formatFew } from '#domain/text/count.ts';
 import { clusterError } from '../model/errors.ts';
 import type { LabService } from './lab-service.ts';
 import { requireReadable } from './require-readable.ts';
@@ -58,10 +59,14 @@ export class ServerVersions {
         node === null
           ? { kind: 'cluster.rolling-restart', version }
           : { kind: 'node.restart', aim: { by: 'node', node }, version };
+      const inMemory = await this.#lab.memory.replicated();
       try {
         const { proof } = await this.#prove(recipe, by);
-        if (proof.state !== 'proved')
-          throw clusterError('server-version-refused', { version: release, reason: proof.evidence });
+        if (proof.state !== 'proved') {
+          const hint = `A node may be unable to copy a stream in memory from another version: ${formatFew(inMemory)}. Then stop the lab first, which empties it.`;
+          const reason = [proof.evidence, ...(inMemory.length > 0 ? [hint] : [])].join(' ');
+          throw clusterError('server-version-refused', { version: release, reason });
+        }
       } catch (error) {
         await this.giveBack(by);
         throw error;

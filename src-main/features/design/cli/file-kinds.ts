@@ -5,7 +5,11 @@ import { parseDesign } from '../model/text/parse.ts';
 
 export const DESIGN_KIND: FileKind = { name: 'a design', own: { test: isDesign } };
 
-const GENERATED = /^(?:.*\n){0,3}.*[Ss]ubjects of .*\. Generated from the design\. Change the design, not this file\./;
+/** @param before what stands before the first sentence of generated code, and `after` what follows it */
+const generated = (before: string, after = ''): RegExp =>
+  new RegExp(
+    String.raw`^${before}ubjects of .*\. Generated from the design\. Change the design, not this file\.${after}`,
+  );
 
 /** For each export: what only this export has, and how its syntax begins a comment. */
 const SIGNS: Record<ExportFormat, { own?: FileKind['own']; comment?: string }> = {
@@ -16,12 +20,12 @@ const SIGNS: Record<ExportFormat, { own?: FileKind['own']; comment?: string }> =
   asyncapi: {
     own: /^\{\n {2}"asyncapi": "3\.0\.0",\n[^]*\n {2}"channels": \{(?:\}|\n {4}"([^"]+)": \{\n[^]*?"#\/components\/messages\/\1Message")/,
   },
-  typescript: { own: GENERATED },
-  go: { own: GENERATED },
-  python: { own: GENERATED },
-  csharp: { own: GENERATED },
-  java: { own: GENERATED },
-  rust: { own: GENERATED },
+  typescript: { own: generated('// S', '\n\n') },
+  go: { own: generated('// Package subjects has the s') },
+  python: { own: generated('"""S') },
+  csharp: { own: generated('// S', '\n#nullable') },
+  java: { own: generated(String.raw`(?:.*\n){3}/\*\* S`) },
+  rust: { own: generated('//! S') },
   markdown: {
     own: /^# .*\n\n(?:[^#\n].*\n+)*## .*\n\n\| Subject \| Purpose \| Kind \| Durability \| Retention \| Stored in \| Rate \|/,
     comment: '<!--',

@@ -73,7 +73,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number, c
     return {
       severity: 'critical',
       cause: copy.isMirror
-        ? `Message ${origin.differsAt} of ${lower(stream)} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again, or has lost its messages.`
+        ? `Message ${origin.differsAt} of ${lower(stream)} is another one than message ${origin.differsAt} of its origin ${name}: ${name} was created again, restored, or has lost its messages.`
         : `${stream} has skipped message ${origin.differsAt} of its origin: ${name} was created again, or has lost its messages.`,
       evidence,
       effect: copy.isMirror

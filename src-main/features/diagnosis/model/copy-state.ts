@@ -24,8 +24,9 @@ export function copyState({ config, cluster, state }: StreamDetail, copy: CopyFa
   if (trouble !== null) return { ...known, at: 'troubled', text: `${trouble.cause} ${trouble.effect}` };
   if (origin.at === 'unknown') return { ...known, at: 'unknown', text: `Not compared, because ${origin.because}.` };
   const createdAt = origin.at === 'told' && origin.isYounger ? origin.createdAt : undefined;
-  if (!copy.isMirror && state.messages > 0 && Date.parse(state.first_ts) < (createdAt ?? 0)) {
-    const text = `${name} was created or restored after ${config.name} had stored messages. After a restore, ${config.name} can have messages twice.`;
+  // A mirror without a filter has been compared by its sequences.
+  if ((!copy.isMirror || filters.length > 0) && state.messages > 0 && Date.parse(state.first_ts) < (createdAt ?? 0)) {
+    const text = `${name} was created or restored after ${config.name} had stored messages. After a restore, ${config.name} can lack messages, or have them twice.`;
     return { ...known, at: 'unknown', text };
   }
   if (lacks === null && lag === 0) return { ...known, at: 'unknown', text: 'Jetlab could not compare their messages.' };

@@ -170,7 +170,11 @@ async function differenceOf(
     next_by_subj: '>',
   });
   const theirs = own && (await readStored(there, origin.config.name, { seq: own.seq }));
-  return own && theirs && own.time !== theirs.time ? { differsAt: own.seq } : {};
+  if (own && theirs && own.time !== theirs.time) return { differsAt: own.seq };
+  // A restored origin has the same beginning, and can differ from its first new message on.
+  const added = await optional(readStored(there, origin.config.name, { start_time: origin.created }), null);
+  const copied = added && (await readStored(here, mirror.config.name, { seq: added.seq }));
+  return added && copied && added.time !== copied.time ? { differsAt: added.seq } : {};
 }
 
 /**

@@ -25,13 +25,19 @@ test('a deletion and a restore name the copies that they break, and those are no
 
   const removed = await lab.run('stream', 'rm', 'ORDERS', '--confirm', 'ORDERS');
   const restored = await lab.run('stream', 'restore', backup);
-  await publish(2);
 
   expect(removed).toMatchObject({ code: 0, err: expect.stringMatching(/ALL.*MIRROR|MIRROR.*ALL/) });
+  expect(await lab.run('undo', /[-0-9a-f]{36}/.exec(removed.out)?.[0] ?? '')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('--replace'),
+  });
   expect(restored.code).toBe(0);
   expect(restored.err).toContain('its mirror MIRROR will skip all new messages up to sequence 7');
   expect(restored.err).toContain('ALL has ORDERS as a source');
   expect(await lab.run('why', 'MIRROR')).toMatchObject({ code: 10 });
+  await publish(6);
+  await until('the mirror goes on', async () => (await streams.info('MIRROR')).state.last_seq === 9);
+  expect(await lab.run('why', 'MIRROR')).toMatchObject({ code: 10, out: expect.stringContaining('Message 4 of') });
   for (const name of ['MIRROR', 'ALL'])
     for (const command of [['why'], ['stream', 'info']])
       expect((await lab.run(...command, name)).out, name).not.toMatch(/up to date/i);

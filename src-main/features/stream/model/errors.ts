@@ -24,7 +24,7 @@ const catalogue = {
       : `${d.stream} was deleted for it. Bring it back with \`jetlab undo ${d.snapshot} --replace\`.`,
   }),
   'snapshot-gone': (d: { id: string }) => ({
-    message: 'This snapshot no longer exists.',
+    message: 'There is no such snapshot of these servers.',
     help: `Jetlab keeps snapshots for a week, and deletes the oldest earlier if they need too much space (${d.id}).`,
   }),
   'backup-unreadable': (d: { folder: string; reason: string }) => ({

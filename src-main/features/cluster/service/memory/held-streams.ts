@@ -67,6 +67,7 @@ function describe(lab: HoldingLab, same: readonly Replica[], all: readonly Repli
     isInMemory,
     messages: detail.state.messages,
     holders: same.map(({ node }) => node),
+    replicas: configOf(replica).num_replicas ?? 1,
     isOnSingleServer: isSingle,
     noSnapshot: whyNoSnapshot(lab, leading),
     sourcedBy: [...new Set(all.filter((other) => !isMemory(other) && sources(other, replica)).map(labelOf))],

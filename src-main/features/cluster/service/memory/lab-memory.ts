@@ -4,7 +4,7 @@ import type { JetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { replicationOn } from '#features/stream/service/snapshot/scale-up.ts';
 import { clusterError } from '../../model/errors.ts';
-import { planRestart, type RestartPlan, type Stops } from '../../model/memory-loss.ts';
+import { lackingMajority, planRestart, type RestartPlan, type Stops } from '../../model/memory-loss.ts';
 import { untilApiAnswers } from '../api-answers.ts';
 import type { ClientBlock } from '../client-block.ts';
 import type { LabPoller } from '../lab-poller.ts';
@@ -55,9 +55,20 @@ export class LabMemory {
     return planRestart(await heldStreams(this.#lab), stops, version);
   }
 
-  /** @throws JetlabError `restart-loses-data` */
+  /** The labels of the streams in memory that a restarted node gets from the other nodes. */
+  async replicated(): Promise<string[]> {
+    const streams = await heldStreams(this.#lab);
+    return streams.filter(({ isInMemory, replicas }) => isInMemory && replicas > 1).map(({ label }) => label);
+  }
+
+  /** @throws JetlabError `restart-needs-nodes`, `restart-loses-data` */
   async requireKept({ stops, acceptsLoss, version }: Restart): Promise<RestartPlan> {
-    const plan = await this.plan(stops, version);
+    const { status } = this.#lab;
+    const streams = await heldStreams(this.#lab);
+    const lacking = lackingMajority(streams, stops);
+    const down = status.allNodes.filter((node) => !('pid' in status.state(node)));
+    if (lacking.length > 0 && down.length > 0) throw clusterError('restart-needs-nodes', { streams: lacking, down });
+    const plan = planRestart(streams, stops, version ?? status.program?.version ?? '');
     if (plan.loss !== null && !acceptsLoss) throw clusterError('restart-loses-data', { loss: plan.loss });
     return plan;
   }
