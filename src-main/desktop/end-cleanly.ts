@@ -18,7 +18,7 @@ interface Life {
  *
  * @param options.again the arguments for relaunching the app with the same options
  */
-export function endCleanly(options: { again: readonly string[]; close: () => Promise<void> }): Life {
+export function endCleanly(options: { hasHost: boolean; again: readonly string[]; close: () => Promise<void> }): Life {
   let state: 'running' | 'closing' | 'closed' = 'running';
   let isBroken = false;
   let startsAgain = false;
@@ -39,7 +39,7 @@ export function endCleanly(options: { again: readonly string[]; close: () => Pro
     dialog.showErrorBox('Jetlab stops because of an error', error.stack ?? error.message);
     void close().then(() => app.exit(1));
   };
-  outliveErrors(giveUp);
+  if (!options.hasHost) outliveErrors(giveUp);
   return {
     get isEnding() {
       return state !== 'running';

@@ -79,6 +79,7 @@ async function run(): Promise<void> {
   const fallback = new BrowserFallback(options.workspaceDir);
   let windows: AppWindows | null = null;
   const life = endCleanly({
+    hasHost: host.isOwn,
     again: options.again,
     close: async () => {
       windows?.end();

@@ -258,7 +258,7 @@ test('a start during the end opens the app again, and it outlives an unexpected 
   expect(relaunched).toEqual([{ args: expect.arrayContaining(['--workspace', '/d/run.jetlab-replay']) as unknown }]);
   expect(await first.ended).toBe(0);
 
-  const second = await startApp({ env: noServer });
+  const second = await startApp();
   const page = await second.window();
   await second.evaluate(() => void Promise.reject(new Error('a part is missing')));
   await expect(page.getByText('a part is missing. The lab keeps running.')).toBeVisible();

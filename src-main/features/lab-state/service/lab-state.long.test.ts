@@ -123,7 +123,7 @@ test('streams move between a lab with an edge and one with two regions; those of
 
   const done = await host.call('lab.resize', { size: NAMED_SHAPES.regions });
 
-  expect(done).toMatchObject({ kept: [{ size: NAMED_SHAPES.edge }], left: ['SALES'], lost: ['TILL'] });
+  expect(done).toMatchObject({ kept: [{ size: NAMED_SHAPES.edge }], left: ['SALES', 'TILL'], lost: [] });
   expect(await textsOf(host, 'ORDERS')).toEqual(['one', 'two']);
   const [before] = done.kept;
   await host.call('labState.restore', { id: before?.id ?? '', keepsBefore: false, confirm: before?.name ?? '' });
