@@ -3,6 +3,7 @@ import { startProjectPrograms } from '#features/project/cli/start-programs.ts';
 import type { UpOptions } from './cluster/cli/up/up-options.ts';
 import type { Host } from './contracts.ts';
 import { checkProject } from './project/cli/check-project.ts';
+import { hideOwnSecrets } from './project/cli/hide-own-secrets.ts';
 import { renewServerSettings } from './project/cli/renew-server-settings.ts';
 import { setUpProject } from './project/cli/set-up-project.ts';
 
@@ -17,3 +18,6 @@ export const AFTER_UP: readonly ((cli: Cli, host: Host, options: UpOptions) => P
   setUpProject,
   startProjectPrograms,
 ];
+
+/** The hooks that features run before a command exports stored data with its secrets masked. */
+export const BEFORE_EXPORT: readonly ((cli: Cli, host: Host) => Promise<void>)[] = [hideOwnSecrets];

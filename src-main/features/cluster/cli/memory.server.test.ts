@@ -1,4 +1,4 @@
-import { writeFileSync } from 'node:fs';
+import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
@@ -95,6 +95,19 @@ describe('a cluster keeps its streams in memory', () => {
     expect(value.string()).toBe('kept');
   });
 
+  test('while a second change is refused', async () => {
+    const backups = join(lab.workspace, 'lab/n1/store/memory');
+    const first = lab.start('access', 'mode', 'open', '--encryption', 'tls');
+    await until('the streams are backed up', () => existsSync(backups));
+
+    const second = await lab.run('limits', 'set', 'max_streams=60');
+
+    expect(second).toMatchObject({ code: 1, err: expect.stringContaining('Try again') });
+    expect(await first.ended()).toMatchObject({ code: 0 });
+    await lab.json('access', 'mode', 'open', '--encryption', 'none');
+    await Promise.all([expectWhole(lab, 'THREE', 3), expectWhole(lab, 'ONE', 1)]);
+  });
+
   test('in the state that it saves before a ready-made one begins', async () => {
     await lab.json('state', 'begin', 'kv-history');
     expect((await lab.run('up', '--detach')).out).not.toMatch(/crash/i);
@@ -139,6 +152,7 @@ test('a single server keeps the streams in memory of every account, also in an e
   await lab.json('access', 'mode', 'users');
   await lab.json('access', 'user', 'ann', '--account', 'SHOP');
   await lab.json('access', 'user', 'bob');
+  expect((await lab.run('connect')).out).toMatch(/^export NATS_PASSWORD='lab'$/m);
   const logins = ['ann', 'bob'].map((user) => ({ user, pass: user }));
   for (const login of logins) await fill(lab, 'CACHE', 1, login);
 

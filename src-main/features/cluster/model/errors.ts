@@ -21,7 +21,7 @@ const catalogue = {
   }),
   'memory-not-restored': (d: { streams: { label: string; folder: string; reason: string }[] }) => ({
     message: `The servers have restarted. ${d.streams.map(({ label, reason }) => `Jetlab could not restore ${label}: ${reason}`).join(' ')}`,
-    help: `The messages are in a backup: ${d.streams.map(({ folder }) => `\`jetlab stream restore ${shellWord(folder)}\``).join(', ')}.`,
+    help: `The messages are in a backup. Delete the empty stream if there is one, then run ${d.streams.map(({ folder }) => `\`jetlab stream restore ${shellWord(folder)}\``).join(', ')}.`,
   }),
   'lab-too-large': (d: { nodes: number; needed: string; free: string }) => ({
     message: `A lab of ${d.nodes} nodes does not fit into the memory: it needs ${d.needed} more, and ${d.free} are free.`,

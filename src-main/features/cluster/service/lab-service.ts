@@ -264,6 +264,9 @@ export class LabService {
       const misled = await wrongMetaSizes(status.nodes, (node) => this.run.monitorOf(node), attempt.signal);
       notifyMetaSize(status.notices, misled, status.nodes.length);
       await reportExposed(this.run, status);
+      attempt.signal.throwIfAborted();
+      // A stop must now wait for this start. It would empty the streams that are already restored.
+      if (this.memory.isPending) this.#attempt = null;
       await this.memory.restore();
       if (isAnswered) for (const step of this.#beforeReady) await step();
       attempt.signal.throwIfAborted();

@@ -5,6 +5,7 @@ import { withLab, type Lab } from '#cli/lab.ts';
 import { OutputFile, type FileKind } from '#cli/output-file.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
+import { prepareMasks } from '#features/message/cli/prepare-masks.ts';
 import { describeMasked, WITH_SECRETS } from '#features/message/model/masked-secrets.ts';
 import { EXPORT_FORMATS } from '../model/import-format.ts';
 import type { KvExportFormat } from '../model/kv-bulk.ts';
@@ -55,6 +56,7 @@ async function exportKeys(
   const write = (text: string) => (file === undefined ? void cli.out.data(text) : void parts.push(text));
   const history = options.history === true && options.format === 'ndjson';
   const query = { bucket, pattern, format: options.format, history, withSecrets: options.withSecrets === true };
+  if (!query.withSecrets) await prepareMasks(cli, lab.host);
   const last = await followUntil(lab, 'kv.export', query, (part) => {
     write(part.text);
     if (part.error) throw JetlabError.fromData(part.error as never);

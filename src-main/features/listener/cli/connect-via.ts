@@ -43,7 +43,7 @@ export function printVia({ out }: Cli, name: ListenerName, via: Via, onlySample:
       '',
       ...(login.user === null ? [] : [`Log in as ${login.user}.`]),
       ...(login.creds === null ? [] : [`Log in with ${login.creds}.`]),
-      process.platform === 'win32' ? envLines.powershell : envLines.posix,
+      ...(process.platform === 'win32' ? envLines.powershell : envLines.posix).split('\n'),
       '',
       style.faint(`${sample.fileName} (--sample prints only this):`),
       ...sample.code.trimEnd().split('\n'),

@@ -61,7 +61,7 @@ export function connectCommand(command: Command, cli: () => Cli): void {
               ...(snapshot ? otherSites(snapshot) : []),
               ...addressLines(listeners),
               '',
-              env,
+              ...env.split('\n'),
               help.natsContextCommand,
               '',
               style.faint(`Programs: --lang ${LANGUAGES.join(', ')}.`),

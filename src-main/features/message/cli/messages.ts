@@ -15,6 +15,7 @@ import { describeMasked, WITH_SECRETS } from '../model/masked-secrets.ts';
 import type { WholeMessage } from '../model/message.ts';
 import { contentLines, textOf } from './format-payload.ts';
 import { Missed } from './missed.ts';
+import { prepareMasks } from './prepare-masks.ts';
 
 const USUAL_LAST = 10;
 const PAGE = 500;
@@ -310,12 +311,15 @@ async function search(
 
 async function exportRange(
   lab: Lab,
-  { out }: Cli,
+  cli: Cli,
   { stream, filter, from, to }: Range,
   format: 'ndjson' | 'csv',
   withSecrets: boolean,
 ): Promise<void> {
   if (from > to) return;
+  const { out } = cli;
+  if (!withSecrets) await prepareMasks(cli, lab.host);
+  const interrupted = cli.interrupt.requested();
   const { id, file } = await lab.host.call('transfer.export', {
     stream,
     format,
@@ -323,6 +327,12 @@ async function exportRange(
     from,
     to,
     withSecrets,
+  });
+  let isInterrupted = false;
+  // The export runs in the host, and would go on without this command.
+  void interrupted.then(() => {
+    isInterrupted = true;
+    return lab.host.call('transfer.cancel', { id }).catch(() => undefined);
   });
   try {
     const isOver = (jobs: readonly { id: string; at: string }[]) =>
@@ -333,12 +343,16 @@ async function exportRange(
     if (job?.error) throw JetlabError.fromData(job.error as ErrorData);
     if (job?.at !== 'done') throw messageError('export-cancelled', { stream });
     for (let offset = 0, size = 1; offset < size; offset += EXPORT_PIECE_BYTES) {
+      if (isInterrupted) throw messageError('export-cancelled', { stream });
       const piece = await lab.host.call('transfer.read', { file, offset, length: EXPORT_PIECE_BYTES });
       ({ size } = piece);
       if (!out.data(Buffer.from(piece.base64, 'base64'))) await once(process.stdout, 'drain');
     }
     const masked = describeMasked(job.masked);
     if (masked !== null) out.remark(`${masked} --with-secrets keeps the values.`);
+  } catch (error) {
+    if (!isInterrupted) throw error;
+    process.exitCode = EXIT.interrupted;
   } finally {
     await lab.host.call('transfer.removeFile', { file });
   }

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { createInbox, nuid, type Msg, type MsgHdrs, type Subscription } from '@nats-io/nats-core';
+import { createInbox, type Msg, type MsgHdrs, type Subscription } from '@nats-io/nats-core';
 import { apiSubjects } from '#domain/api-subjects.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import { readAckSubject } from '#domain/consumer/ack-subject.ts';
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
-import { OWN_READER } from '#features/stream/model/consumer.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { forEachInTurns } from '#platform/rpc/turns.ts';
+import { createReader } from './create-reader.ts';
 
 /** A message as a consumer delivers it. */
 export interface ReadMessage {
@@ -138,10 +138,8 @@ export class OrderedReader {
         ? { from: this.#next, to: firstSeq - 1 }
         : null;
 
-    const name = `${OWN_READER}${nuid.next()}`;
     const inbox = createInbox();
     const config = {
-      name,
       deliver_subject: inbox,
       ack_policy: 'none',
       max_deliver: 1,
@@ -156,18 +154,7 @@ export class OrderedReader {
         ? { deliver_policy: POLICIES[from] }
         : { deliver_policy: 'by_start_sequence', opt_start_seq: this.#next }),
     };
-    const made = await account.api.createConsumer(
-      stream,
-      name,
-      { stream_name: stream, config, action: 'create' },
-      context,
-    );
-    const cluster = made['cluster'];
-    const node =
-      typeof cluster === 'object' && cluster !== null && 'leader' in cluster && typeof cluster.leader === 'string'
-        ? cluster.leader
-        : null;
-    const pending = typeof made['num_pending'] === 'number' ? made['num_pending'] : 0;
+    const { name, node, pending } = await createReader(account, info, config, context);
     const how = isFirst ? 'first' : isAnew ? 'anew' : 'resumed';
     if (pending === 0) this.#isListing = false;
     this.#options.onOpen({ pending, node, how, reason, missed });

@@ -2,6 +2,7 @@ import type { LineMessage } from './transfer/message-line.ts';
 
 /** Shorter values stand in any data by chance. */
 const SHORTEST = 4;
+const STAR = 0x2a;
 
 /** The value of a `{{secret.NAME}}`. */
 export interface SecretValue {
@@ -50,6 +51,18 @@ export class ExportMask {
       }
     return masked;
   }
+}
+
+/** Whether `masked` is `original` with a part that `ExportMask` could have replaced. */
+export function isMaskOf(masked: Uint8Array, original: Uint8Array): boolean {
+  if (masked.length !== original.length) return false;
+  let replaced = 0;
+  for (let at = 0; at < masked.length; at += 1) {
+    if (masked[at] === original[at]) continue;
+    if (masked[at] !== STAR) return false;
+    replaced += 1;
+  }
+  return replaced >= SHORTEST;
 }
 
 /** The forms in which a request sends a value: as it is, without the blanks that a header drops, and inside JSON. */

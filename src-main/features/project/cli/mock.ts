@@ -16,8 +16,8 @@ import type { RunningMock } from '../model/mock/mock.ts';
 import { filesOfKind } from '../service/files-of-kind.ts';
 import { folderOf } from '../service/project-folders.ts';
 import { readText } from '../service/read-file.ts';
-import { projectSecrets } from '../service/request/project-secrets.ts';
 import { nameIn } from '../service/request/request-files.ts';
+import { hideOwnSecrets } from './hide-own-secrets.ts';
 import { readProjectForUser } from './read-outside.ts';
 
 interface MockText {
@@ -37,10 +37,7 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
       const mocks = new Map<string, MockText>();
       try {
         const files = mocksAt(paths, cli());
-        // Send the host the secrets from this process's environment to mask, because the host may have been started
-        // with other variables. The host reads the keychain itself.
-        const own = { env: process.env, read: (name: string) => Promise.resolve(process.env[name] ?? null) };
-        await lab.host.call('request.hide', await projectSecrets(cli().workspaceDir, own));
+        await hideOwnSecrets(cli(), lab.host);
         for (const file of files) {
           const { id } = await lab.host.call('mock.start', {
             name: file.name,

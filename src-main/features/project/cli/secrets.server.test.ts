@@ -47,6 +47,26 @@ test.for([
   expect(whole.out).toContain(PART);
 });
 
+test('an import of a masked export keeps the secret', async () => {
+  const file = join(lab.workspace, 'masked.ndjson');
+  await lab.run('kv', 'export', 'config', '-o', file);
+
+  expect(await lab.run('kv', 'import', 'config', file)).toMatchObject({ code: 1 });
+
+  expect((await lab.run('kv', 'get', 'config', 'token')).out).toContain(PART);
+});
+
+test('an export masks a secret that only its own shell knows', async () => {
+  const request = "jetlab: request\nsubject: orders.new\nbody: '{{secret.LATER}}'\n";
+  writeFileSync(join(lab.workspace, 'requests/later.yaml'), request);
+  await lab.json('pub', 'orders.new', 'only-this-shell');
+
+  const { out } = await lab.shell('LATER=only-this-shell jetlab messages ORDERS --export ndjson');
+
+  expect(out).toContain('*'.repeat(15));
+  expect(out).not.toContain('only-this-shell');
+});
+
 test('an assistant reads messages and keys without a known secret', async () => {
   await using assistant = await assistantOf(lab);
 

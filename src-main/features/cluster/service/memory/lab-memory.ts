@@ -39,6 +39,7 @@ export class LabMemory {
   readonly #lab: Lab;
   readonly #backupsDir: string;
   #failure: JetlabError | null = null;
+  #restarts = 0;
 
   /** @param backupsDir where the backups go that could not be restored */
   constructor(lab: Lab, backupsDir: string) {
@@ -49,6 +50,11 @@ export class LabMemory {
   /** Whether backups wait for their restore. Clients must be blocked until it is done. */
   get isPending(): boolean {
     return hasBackups(this.#dir);
+  }
+
+  /** Whether a change that restarts servers is in progress. */
+  get isRestarting(): boolean {
+    return this.#restarts > 0;
   }
 
   async plan(stops: Stops, version = this.#lab.status.program?.version ?? ''): Promise<RestartPlan> {
@@ -140,7 +146,8 @@ export class LabMemory {
   /** A start of the lab succeeds even if its restore fails. The command that has caused the start must not. */
   async #reportingFailure<T>(work: () => Promise<T>): Promise<T> {
     const earlier = this.#failure;
-    const done = await work();
+    this.#restarts += 1;
+    const done = await work().finally(() => (this.#restarts -= 1));
     if (this.#failure !== null && this.#failure !== earlier) throw this.#failure;
     return done;
   }

@@ -14,6 +14,8 @@ import { asText, type ParsedKey } from './parsed-key.ts';
 import { presentValues } from './present-values.ts';
 import type { KeyText } from './read-text.ts';
 
+const IS_MASKED = 'The file has *** in place of a secret of this value. Export it with its secrets.';
+
 /** Plans an import key by key, by comparing the file with the bucket's current values. Writes nothing. */
 export async function planWrites(
   tools: KeyTools,
@@ -40,7 +42,9 @@ export async function planWrites(
     if (last === undefined) continue;
     const names = new Set(parts.map((part) => `${options.prefix}${part.key}`));
     const wrong =
-      names.size > 1 ? `${[...names].join(' and ')} would get the same name.` : problemOf(key, parts, bucketInfo);
+      names.size > 1
+        ? `${[...names].join(' and ')} would get the same name.`
+        : (problemOf(key, parts, bucketInfo) ?? (present.isMasked(key, last) ? IS_MASKED : null));
     const action = wrong === null ? present.actionFor(key, last, parts.length, options.existing) : 'refused';
     const problem = wrong ?? (action === 'refused' ? IS_THERE : null);
     if (action === 'create' || action === 'overwrite') {

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import { isMaskOf } from '#features/message/service/secret-values.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../../model/errors.ts';
 import type { KvExisting, KvPlannedKey } from '../../model/kv-bulk.ts';
@@ -70,6 +71,11 @@ export async function presentValues(
       if (now === undefined)
         return MESSAGE_BYTES + HEADER_BYTES + stream.length + prefix.length + key.length + next.value.length;
       return history === 1 && now.value !== null ? next.value.length - now.value.length : 0;
+    },
+    /** Whether the new value is the present one as an export has masked it. */
+    isMasked(key: string, { does, value }: ParsedKey): boolean {
+      const now = present.get(key)?.value;
+      return does === 'put' && now != null && isMaskOf(value, now);
     },
     /** Whether this write removes the TTL of a value, so that the key no longer expires. */
     endsTtl: (key: string, next: ParsedKey): boolean =>
