@@ -1,8 +1,6 @@
-import { globSync } from 'node:fs';
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
-import { RELEASE_FOLDER } from './scripts/test/released/release.ts';
 import { LongestFirst } from './scripts/test/slow/longest-first.ts';
 
 /**
@@ -45,13 +43,13 @@ function pure(name: string, folders: string, how = {}) {
 }
 
 /** Defines a Vitest project for tests that start nats-server processes. */
-function onServers(name: string, include: string[], exclude: string[], setupFiles: string[] = []) {
+function onServers(name: string, include: string[], exclude: string[]) {
   return {
     test: {
       name,
       ...byNode,
       isolate: false,
-      setupFiles: ['scripts/test/seed.ts', 'scripts/test/release-ports.ts', ROTATE_TESTS, ...setupFiles],
+      setupFiles: ['scripts/test/seed.ts', 'scripts/test/release-ports.ts', ROTATE_TESTS],
       include,
       exclude: ['**/node_modules/**', ...exclude],
       ...withServers,
@@ -94,7 +92,7 @@ const EXTENDED = [
   'src-main/features/message/service/transfer/*.server.test.ts',
   // This test is in this list because it is slow: it can wait minutes for an alert about a lost server outside the lab.
   'src-main/features/health/service/remote-alerts.server.test.ts',
-  'src-main/core/version-*.server.test.ts',
+  'src-main/core/{version-*,released-manual}.server.test.ts',
 ];
 
 /** Tests that generate random scenarios and compare Jetlab's predictions with what real servers do. */
@@ -110,9 +108,6 @@ const INSTALLERS = ['scripts/package/installers.long.test.ts'];
 
 const CLI = ['src-main/{cli,features/*/cli}/**/*.server.test.ts'];
 
-/** The command-line tests and example files of the last release, which `npm test -- released` unpacks. */
-const RELEASED = [...CLI.map((files) => `${RELEASE_FOLDER}/${files}`), 'scripts/test/released/*.server.test.ts'];
-
 /**
  * Defines the test projects; `scripts/test/suites.ts` says which of them run together. Server tests use more workers
  * than there are cores, because each file has its own ports and folders and mostly waits for leader elections.
@@ -126,17 +121,11 @@ export default defineConfig({
     projects: [
       pure('unit', '{broker,src-main,scripts,resources}', byNode),
       pure('window', 'src-renderer'),
-      onServers(
-        'server',
-        ['{broker,src-main,scripts}/**/*.server.test.ts'],
-        [...CLI, ...EXTENDED, ...PREDICTIONS, ...RELEASED],
-      ),
+      onServers('server', ['{broker,src-main,scripts}/**/*.server.test.ts'], [...CLI, ...EXTENDED, ...PREDICTIONS]),
       onServers('server-extended', EXTENDED, []),
       // `npm test` skips this project. Each of its tests starts the CLI many times, so it accounts for a third of the
       // work of all server tests.
       onServers('cli', CLI, []),
-      // The release claims ports with its own modules, so its own hook must release them.
-      onServers('released', RELEASED, [], globSync(`${RELEASE_FOLDER}/scripts/test/release-ports.ts`)),
       onServers('predictions', PREDICTIONS, []),
       long('package', PACKAGE, [], Math.max(1, availableParallelism() - 1)),
       long('installers', INSTALLERS, [], 1),

@@ -71,11 +71,9 @@ const LISTS = [
 const WHOLE_PRODUCT_CHECKS = [
   'e2e',
   'scripts/bench',
-  'scripts/test/released/examples.server.test.ts',
   'src-main/cli/docs.test.ts',
   'src-main/cli/readme.server.test.ts',
-  'src-main/cli/released.test.ts',
-  'src-main/core/testing/public-names.ts',
+  'src-main/core/released-manual.server.test.ts',
 ];
 
 const root = join(import.meta.dirname, '..');

@@ -4,7 +4,6 @@ import { packageBin } from '../console/package-bin.ts';
 import { runVisibly } from '../console/run.ts';
 import { explainFetchFailure, fetchChromium, fetchServerProgram } from '../fetch.ts';
 import { BuildFailed, ensureBuilt } from '../launch/built-app.ts';
-import { unpackRelease } from './released/release.ts';
 import { formatTally, readTally, reportFile } from './reports.ts';
 import { projectsOf, selectRuns, USAGE, type Run } from './selection.ts';
 import { SUITES, type SuiteName } from './suites.ts';
@@ -39,7 +38,6 @@ async function prepare(suites: readonly SuiteName[]): Promise<boolean> {
   mkdirSync(join(root, 'test-results'), { recursive: true });
   for (const suite of suites) rmSync(join(root, reportFile(suite)), { force: true });
   if (suites.every((suite) => suite === 'unit')) return true;
-  if (suites.includes('released')) unpackRelease(root);
   try {
     await fetchServerProgram();
     // The suite `package` needs Chromium too, to show the page of the packed app.

@@ -19,11 +19,6 @@ export const SUITES = {
   },
   'e2e-extended': { tests: 'all other tasks in a browser', runner: 'playwright', projects: ['extended', 'lectures'] },
   cli: { tests: 'every command of jetlab', runner: 'vitest', projects: ['cli'] },
-  released: {
-    tests: 'the command-line tests and example files of the last release, on this build',
-    runner: 'vitest',
-    projects: ['released'],
-  },
   predictions: {
     tests: 'what Jetlab predicts for random cases, against what the servers do',
     runner: 'vitest',

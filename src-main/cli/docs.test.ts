@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { LINT_RULES } from '#features/design/model/lint/catalogue.ts';
 import { CHECKS } from '#features/health/model/checks/index.ts';
 import { OPEN_USAGE } from './help/open-usage.ts';
+import { commandsIn } from './testing/commands-in.ts';
 import { parseError, wholeProgram } from './testing/whole-program.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -105,21 +106,6 @@ test('every source file that a documentation page names exists', () => {
 
   expect(missing).toEqual([]);
 });
-
-/**
- * Finds the `jetlab` commands in a page's code blocks and inline code, and returns the arguments of each. Leaves out
- * `jetlab open`, which the launcher handles.
- */
-function commandsIn(text: string): string[] {
-  const blocks = [...text.matchAll(/^```(?:sh)?\n(.*?)^```/gms)].flatMap(([, block = '']) => block.split('\n'));
-  const spans = [...text.matchAll(/`([^`\n]+)`/g)].map(([, span = '']) => span);
-  return [...blocks, ...spans]
-    .map(
-      (line) => /^(?:npx --no-install )?jetlab ((?!open\b)[a-z-].*?)(?:\s+(?:#|\||>|&&|2>).*)?$/.exec(line.trim())?.[1],
-    )
-    .filter((line) => line !== undefined && !line.includes('…'))
-    .map((line) => String(line).replace('<name>', 'NAME').replace('<shell>', 'zsh').replace(' [folder]', ''));
-}
 
 function leadsSomewhere(from: string, target: string, anchor: string | undefined): boolean {
   const path = target === '' ? from : posix.join(from, '..', target);

@@ -1,7 +1,6 @@
 import { execFileSync, spawnSync } from 'node:child_process';
 import { z } from 'zod';
 import { packageBin } from '../../console/package-bin.ts';
-import { unpackRelease } from '../released/release.ts';
 import { isInBrowser } from '../reports.ts';
 import { SLOW, SUITES, type SuiteName } from '../suites.ts';
 import { durationsIn, pathFrom, readDurations } from './durations.ts';
@@ -21,7 +20,6 @@ export function chooseSlowFiles(root: string, env = process.env): { files: SlowF
   const committedAt = Number(git('log', '-1', '--format=%ct'));
   const turn = Number(env['JETLAB_TEST_TURN'] || Math.floor(committedAt / DAY_SECONDS));
   const base = env['JETLAB_TEST_BASE'] || git('rev-list', '-1', `--before=${committedAt - DAY_SECONDS}`, 'HEAD');
-  unpackRelease(root);
   const all = SLOW.flatMap((suite) => slowFilesOf(root, suite));
   // Without a history, anything may have changed.
   const changed = base ? git('diff', '--name-only', '--no-renames', base).split('\n') : all.map(({ path }) => path);

@@ -68,9 +68,7 @@ test.each([
   ['broker/domain/fault/recipe.ts', 'fault'],
   ['broker/fault/faults/cut.ts', 'fault'],
   ['e2e/specs/fault/partition.spec.ts', 'fault'],
-  ['test-results/released/jetlab/src-main/features/fault/cli/fault.server.test.ts', 'fault'],
   ['src-main/core/version-1.server.test.ts', 'core'],
-  ['scripts/test/released/examples.server.test.ts', 'released'],
   ['docs/faults.md', 'docs'],
 ])('%s belongs to %s', (path, subject) => {
   expect(subjectOf(path)).toBe(subject);

@@ -1,6 +1,5 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { RELEASE_FOLDER } from '../released/release.ts';
 import { reportFile } from '../reports.ts';
 import { SLOW } from '../suites.ts';
 import { DURATIONS_FILE, durationsIn, readDurations } from './durations.ts';
@@ -14,7 +13,7 @@ for (const suite of SLOW) {
   const report = join(root, reportFile(suite));
   const measured = existsSync(report) ? durationsIn(suite, JSON.parse(readFileSync(report, 'utf8')), root) : {};
   const files = Object.entries({ ...durations[suite], ...measured })
-    .filter(([path]) => path.startsWith(RELEASE_FOLDER) || existsSync(join(root, path)))
+    .filter(([path]) => existsSync(join(root, path)))
     .toSorted(([a], [b]) => a.localeCompare(b, 'en'));
   durations[suite] = Object.fromEntries(files);
 }
