@@ -1,3 +1,4 @@
+import { version } from '#core/version.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { Host, InputOf, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
@@ -23,7 +24,12 @@ export interface Lab {
  * @throws JetlabError `lab-not-running`
  */
 export function withLab<T>(cli: Cli, run: (lab: Lab) => Promise<T>): Promise<T> {
-  return connect(cli, run, { ownsWork: false });
+  return connect(cli, run, { version });
+}
+
+/** Like `withLab`, also for a lab that another version of Jetlab has started. Only to stop it. */
+export function withAnyLab<T>(cli: Cli, run: (lab: Lab) => Promise<T>): Promise<T> {
+  return connect(cli, run, {});
 }
 
 /**
@@ -31,12 +37,16 @@ export function withLab<T>(cli: Cli, run: (lab: Lab) => Promise<T>): Promise<T> 
  * faults, load, experiment and mocks that it started.
  */
 export function withOwnedWork<T>(cli: Cli, run: (lab: Lab) => Promise<T>): Promise<T> {
-  return connect(cli, run, { ownsWork: true });
+  return connect(cli, run, { version, ownsWork: true });
 }
 
-async function connect<T>(cli: Cli, run: (lab: Lab) => Promise<T>, { ownsWork }: { ownsWork: boolean }): Promise<T> {
+async function connect<T>(
+  cli: Cli,
+  run: (lab: Lab) => Promise<T>,
+  options: { version?: string; ownsWork?: boolean },
+): Promise<T> {
   if (cli.context !== null) return withConnection(cli, cli.context, run);
-  const client = await connectControl(cli.workspaceDir, { as: cli.actor, ownsWork });
+  const client = await connectControl(cli.workspaceDir, { as: cli.actor, ...options });
   const lost = Promise.withResolvers<never>();
   lost.promise.catch(() => undefined);
   client.onConnection((isConnected) => {
@@ -85,8 +95,7 @@ async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Prom
  * nothing with `--context`: each command then opens a new connection to the servers, so its data is current.
  */
 export async function pollLab(lab: Lab, cli: Cli): Promise<void> {
-  // Errors are ignored, because a lab that an older version of Jetlab started does not know this call.
-  if (cli.context === null) await lab.host.call('lab.lookAgain', null).catch(() => undefined);
+  if (cli.context === null) await lab.host.call('lab.lookAgain', null);
 }
 
 /**

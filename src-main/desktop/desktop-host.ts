@@ -63,7 +63,7 @@ export async function openHost(options: LaunchOptions): Promise<DesktopHost> {
     };
   } catch (error) {
     if (!isJetlabError(error, 'lab-already-running')) throw error;
-    const attached = await connectControl(workspaceDir, { as: 'app', waitMs: ATTACH_TIMEOUT_MS });
+    const attached = await connectControl(workspaceDir, { as: 'app', version, waitMs: ATTACH_TIMEOUT_MS });
     const never = new Promise<never>(() => undefined);
     return {
       host: attached,

@@ -39,6 +39,10 @@ const catalogue = {
     message: `A lab is already running for ${d.workspace}${d.pid === 0 ? '' : ` (pid ${d.pid})`}.`,
     help: 'Use that lab (`jetlab status`), stop it with `jetlab down`, or choose another workspace with --workspace.',
   }),
+  'lab-other-version': (d: { workspace: string; running: string; own: string }) => ({
+    message: `The lab for ${d.workspace} runs with Jetlab ${d.running}, and this is Jetlab ${d.own}.`,
+    help: 'Stop it with `jetlab down`, and start it again.',
+  }),
   'lab-not-running': (d: { workspace: string; silentPid?: number }) =>
     d.silentPid === undefined
       ? { message: `No lab is running for ${d.workspace}.`, help: 'Start one with `jetlab up`.' }

@@ -38,6 +38,14 @@ test('finds the host by its run file, calls, watches and follows', async () => {
   client.close();
 });
 
+test('refuses a host of another version, and names both', async () => {
+  await expect(connectControl(control.workspace, { version: '2.0.0' })).rejects.toMatchObject({
+    code: 'lab-other-version',
+    message: expect.stringMatching(/1\.2\.3.*2\.0\.0/),
+  });
+  (await connectControl(control.workspace, { version: '1.2.3' })).close();
+});
+
 test('reports that no lab runs if the run file is missing or its host is gone', async () => {
   using empty = tempFolder();
   await expect(connectControl(empty.path)).rejects.toMatchObject({ code: 'lab-not-running' });

@@ -28,16 +28,17 @@ const RECONNECT_MS = 250;
 
 /**
  * Connects to the running host of a workspace. Its port and token are in the workspace's run file. The host must prove
- * that it knows the token, because the file may be stale and another program may have the port by now. Throws
- * `lab-not-running`.
+ * that it knows the token, because the file may be stale and another program may have the port by now.
  *
+ * @param options.version the version of Jetlab that the host must have, because the contract changes with it
  * @param options.waitMs how long to wait for a host that is still opening its control server
  * @param options.ownsWork the host stops the work that this client has started when the connection closes, for any
  * reason
+ * @throws JetlabError `lab-not-running`, `lab-other-version`
  */
 export async function connectControl(
   workspaceDir: string,
-  options: { as?: ClientActor; waitMs?: number; ownsWork?: boolean } = {},
+  options: { as?: ClientActor; version?: string | undefined; waitMs?: number; ownsWork?: boolean } = {},
 ): Promise<ControlClient> {
   const runFile = workspaceFiles(workspaceDir).runFile;
   const client = { as: options.as ?? 'app', ownsWork: options.ownsWork ?? false };
@@ -52,7 +53,17 @@ export async function connectControl(
     }
   }
   if (line === null) throw labError('lab-not-running', { workspace: workspaceDir, ...silence });
-  return reconnecting(line, connect);
+  const { version = line.version } = options;
+  if (line.version !== version) {
+    line.socket.close();
+    throw labError('lab-other-version', { workspace: workspaceDir, running: line.version, own: version });
+  }
+  return reconnecting(line.socket, async () => {
+    const next = await connect();
+    if (next?.version === version) return next.socket;
+    next?.socket.close();
+    return null;
+  });
 }
 
 function reconnecting(first: LoopbackSocket, connect: () => Promise<LoopbackSocket | null>): ControlClient {

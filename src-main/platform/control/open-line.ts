@@ -1,6 +1,6 @@
 import type { ClientActor } from '#domain/lab/node.ts';
 import type { ClientFrame, HostFrame } from '../protocol/wire.ts';
-import { readRunFile, SOCKET_PATH, type RunFile } from '../workspace/run-file.ts';
+import { readRunFile, SOCKET_PATH } from '../workspace/run-file.ts';
 import { LoopbackSocket } from './loopback-socket.ts';
 
 /**
@@ -8,6 +8,12 @@ import { LoopbackSocket } from './loopback-socket.ts';
  * port, connecting fails at once without this wait.
  */
 const WELCOME_TIMEOUT_MS = 10_000;
+
+/** An open connection to a host, and that host's version of Jetlab. */
+export interface Line {
+  socket: LoopbackSocket;
+  version: string;
+}
 
 /**
  * Tries once to connect to the host that the run file names. `null` if no host is there, or if another program answers.
@@ -18,42 +24,33 @@ export async function openLine(
   runFile: string,
   client: { as: ClientActor; ownsWork: boolean },
   onSilence: (pid: number) => void,
-): Promise<LoopbackSocket | null> {
+): Promise<Line | null> {
   const run = readRunFile(runFile);
   if (run === null) return null;
-  const { nonce, proof } = run.proof ?? (await ownProof(run));
+  const { nonce, proof } = run.proof;
   const hello: ClientFrame = { t: 'hello', token: run.token, nonce, ...client };
   const socket = new LoopbackSocket(run.port, SOCKET_PATH, JSON.stringify(hello));
-  const isHost = await new Promise<boolean>((resolve) => {
+  const version = await new Promise<string | null>((resolve) => {
     const timer = setTimeout(() => {
       onSilence(run.pid);
-      resolve(false);
+      resolve(null);
     }, WELCOME_TIMEOUT_MS);
-    const settle = (answer: boolean): void => {
+    const settle = (answer: string | null): void => {
       clearTimeout(timer);
       resolve(answer);
     };
-    socket.onText = (text) => settle(isWelcome(text, proof));
-    socket.onClose = () => settle(false);
+    socket.onText = (text) => settle(versionIn(text, proof));
+    socket.onClose = () => settle(null);
   });
-  if (isHost) return socket;
+  if (version !== null) return { socket, version };
   socket.close();
   return null;
 }
 
-/**
- * Creates a nonce, and computes the proof with which the host must answer it. Needed only if the run file is from an
- * older Jetlab version and lacks these two values.
- */
-async function ownProof({ token }: RunFile): Promise<{ nonce: string; proof: string }> {
-  const { newToken, proofOf } = await import('./token.ts');
-  const nonce = newToken();
-  return { nonce, proof: proofOf(token, nonce) };
-}
-
-function isWelcome(text: string, proof: string): boolean {
+/** The version in the welcome of the real host; `null` for any other text. */
+function versionIn(text: string, proof: string): string | null {
   const frame = parseFrame(text);
-  return frame?.t === 'welcome' && frame.proof === proof;
+  return frame?.t === 'welcome' && frame.proof === proof ? frame.version : null;
 }
 
 /** Parses a frame of the host; `null` if the text is not JSON. */

@@ -10,7 +10,15 @@ import { readRunFile } from './run-file.ts';
 import { Workspace } from './workspace.ts';
 import { removeRunFile, writeRunFile } from './write-run-file.ts';
 
-const run = { pid: process.pid, port: 4000, token: 'secret', startedAt: 1, host: 'web', servesPages: true } as const;
+const run = {
+  pid: process.pid,
+  port: 4000,
+  token: 'secret',
+  proof: { nonce: 'a', proof: 'b' },
+  startedAt: 1,
+  host: 'web',
+  servesPages: true,
+} as const;
 
 test('refuses to open a workspace twice, and names the process that has it open', () => {
   using folder = tempFolder();

@@ -12,9 +12,9 @@ export interface RunFile {
   token: string;
   /**
    * A challenge (`nonce`) and the answer that the real host gives to it (`proof`), which can be computed only with the
-   * token. A client sends the nonce, and compares the host's answer with `proof`. Missing in files of earlier versions.
+   * token. A client sends the nonce, and compares the host's answer with `proof`.
    */
-  proof?: { nonce: string; proof: string };
+  proof: { nonce: string; proof: string };
   startedAt: number;
   host: 'desktop' | 'web' | 'cli';
   /** Whether the control server also serves the pages of the app. */
@@ -28,7 +28,9 @@ export const SOCKET_PATH = '/control';
 export function readRunFile(path: string): RunFile | null {
   try {
     const run = JSON.parse(readFileSync(path, 'utf8')) as Partial<RunFile> | null;
-    return Number.isInteger(run?.pid) && Number.isInteger(run?.port) && run?.token ? (run as RunFile) : null;
+    return Number.isInteger(run?.pid) && Number.isInteger(run?.port) && run?.token && run.proof
+      ? (run as RunFile)
+      : null;
   } catch {
     return null;
   }

@@ -2,7 +2,7 @@ import type { Command } from 'commander';
 import { pollUntil } from '#broker/wait/index.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmDeletion } from '#cli/confirm-loss.ts';
-import { valueOf, withLab } from '#cli/lab.ts';
+import { valueOf, withAnyLab } from '#cli/lab.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
@@ -21,7 +21,7 @@ export function downCommand(command: Command, cli: () => Cli): void {
   );
   command.action(async ({ confirm }: { confirm?: string }) => {
     // A host that cannot answer this must still be able to end.
-    const loss = await withLab(cli(), ({ host }) => host.call('lab.memoryLoss', { stops: 'all' }).catch(() => null));
+    const loss = await withAnyLab(cli(), ({ host }) => host.call('lab.memoryLoss', { stops: 'all' }).catch(() => null));
     if (loss !== null)
       await confirmDeletion(cli(), { name: 'stop', effect: `This stops the lab, which ${loss}.` }, confirm);
     const gone = await shutDown(cli());
@@ -34,7 +34,7 @@ export function downCommand(command: Command, cli: () => Cli): void {
 
 /** Stops the running lab, and returns the processes that have exited. */
 export async function shutDown(cli: Cli): Promise<Named[]> {
-  const gone = await withLab(cli, async (lab) => {
+  const gone = await withAnyLab(cli, async (lab) => {
     const { nodes } = await valueOf(lab, 'lab.snapshot', null);
     const host = readRunFile(workspaceFiles(cli.workspaceDir).runFile)?.pid;
     const servers = nodes.flatMap(({ name, state }) => ({ what: name, pid: pidOf(state) }));

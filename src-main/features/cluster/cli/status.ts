@@ -9,12 +9,11 @@ export function statusCommand(command: Command, cli: () => Cli): void {
       const { context, out, workspaceDir } = cli();
       if (context === null) {
         const snapshot = await valueOf(lab, 'lab.snapshot', null);
-        // Ignores errors, because a lab that an older version of Jetlab started does not have the topic `limits.state`.
         const [limits, access] = await Promise.all([
           valueOf(lab, 'limits.state', null),
           valueOf(lab, 'access.state', null),
-        ]).catch(() => []);
-        const rules = { limits: limits?.summary ?? null, hasCallout: Boolean(access?.callout) };
+        ]);
+        const rules = { limits: limits.summary, hasCallout: Boolean(access.callout) };
         return out.answer(snapshot, (style) => statusLines(snapshot, workspaceDir, style, rules));
       }
       const { serversOf } = await import('#features/target/cli/target-servers.ts');

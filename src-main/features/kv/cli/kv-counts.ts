@@ -20,8 +20,7 @@ export async function withKeyCounts(lab: Lab, buckets: readonly KvBucketSummary[
   const deadline = performance.now() + DEADLINE_MS;
   const work = async (): Promise<void> => {
     for (let next = queue.shift(); next && performance.now() < deadline; next = queue.shift()) {
-      // Ignore errors: the bucket may have been deleted, and a lab started by an earlier Jetlab version lacks this
-      // command.
+      // The bucket can have been deleted meanwhile.
       Object.assign(next, await lab.host.call('kv.countKeys', { bucket: next.config.bucket }).catch(() => null));
     }
   };

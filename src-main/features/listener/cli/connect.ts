@@ -2,7 +2,7 @@ import { Option, type Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { lacksForPrograms } from '#features/access/model/may.ts';
-import { addressLines, readAddresses } from '#features/cluster/cli/open-addresses.ts';
+import { addressLines } from '#features/cluster/cli/open-addresses.ts';
 import { otherSites } from '#features/cluster/cli/other-sites.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { connectionHelp } from '#features/codegen/model/connection-snippets.ts';
@@ -44,7 +44,7 @@ export function connectCommand(command: Command, cli: () => Cli): void {
         if (lacks) cli().out.remark(lacks);
         const { snippets: all, ...help } = connectionHelp(urls, login);
         const snippets = all.filter(({ language }) => typed(language) === options.lang);
-        const listeners = snapshot ? await readAddresses(lab.host) : [];
+        const listeners = snapshot ? await lab.host.call('listener.addresses', null) : [];
         cli().out.answer(
           {
             urls,

@@ -1,7 +1,7 @@
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { addressLines, readAddresses } from '#features/cluster/cli/open-addresses.ts';
+import { addressLines } from '#features/cluster/cli/open-addresses.ts';
 import type { UpOptions } from '#features/cluster/cli/up/up-options.ts';
 import type { Host } from '#features/contracts.ts';
 import { formatOutsideRead, type SetUp } from '../model/set-up.ts';
@@ -19,7 +19,7 @@ export async function setUpProject(cli: Cli, host: Host, options: UpOptions): Pr
     process.exitCode = EXIT.refused;
     return null;
   };
-  const printed = addressLines(await readAddresses(host));
+  const printed = addressLines(await host.call('listener.addresses', null));
   const result = await setUp(host, options).catch(fail);
   // Ask the host which variables, secrets and files it read from outside the project. Do so even if the set-up failed,
   // because it may have read some before the failure.
@@ -29,7 +29,7 @@ export async function setUpProject(cli: Cli, host: Host, options: UpOptions): Pr
   // --json, because nobody sees the JSON output when `jetlab try` starts the lab.
   if (out.isJson || result === null) for (const line of readLines) out.remark(line);
   if (result === null) return;
-  const listeners = await readAddresses(host);
+  const listeners = await host.call('listener.addresses', null);
   const opened = addressLines(listeners).filter((line) => !printed.includes(line));
   out.item({ project: { ...result, read, ...(opened.length > 0 && { listeners }) } }, (style) => [
     ...setUpLines(result, readLines, style),

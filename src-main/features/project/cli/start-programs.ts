@@ -1,6 +1,5 @@
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import type { UpOptions } from '#features/cluster/cli/up/up-options.ts';
 import type { Host } from '#features/contracts.ts';
 import { startPrograms } from '#features/program/cli/run-programs.ts';
@@ -9,8 +8,6 @@ import { startPrograms } from '#features/program/cli/run-programs.ts';
 export async function startProjectPrograms(cli: Cli, host: Host, { programs }: UpOptions): Promise<void> {
   if (cli.project === null || programs !== true || cli.actor !== 'cli') return;
   await startPrograms(cli, host, { names: null, what: 'missing' }).catch((error: unknown) => {
-    // A host of an earlier version cannot start programs.
-    if (isJetlabError(error, 'unknown-command')) return;
     cli.out.error(error, 'runner.start');
     process.exitCode = EXIT.refused;
   });

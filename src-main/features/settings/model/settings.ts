@@ -46,7 +46,7 @@ export const AppInfo = z.object({
   database: z.string(),
   pid: z.number().int(),
   node: z.string(),
-  /** The website that is checked for newer releases. `null` in builds that never check, and from older hosts. */
-  releases: z.string().nullable().default(null),
+  /** The website that is checked for newer releases. `null` in builds that never check. */
+  releases: z.string().nullable(),
 });
 export type AppInfo = z.infer<typeof AppInfo>;

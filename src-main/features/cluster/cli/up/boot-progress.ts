@@ -9,7 +9,7 @@ import { readRunFile } from '#platform/workspace/run-file.ts';
 import { clientUrls } from '../../model/client-urls.ts';
 import { BootReport, runningLine, stepLine } from '../format-boot.ts';
 import { formatMoved } from '../format-status.ts';
-import { addressLines, readAddresses } from '../open-addresses.ts';
+import { addressLines } from '../open-addresses.ts';
 import { otherSites } from '../other-sites.ts';
 
 const REMIND_MS = 1_500;
@@ -49,7 +49,7 @@ export async function printReady(
   { host, pid }: { host: Host; pid: number },
   isRepeated = false,
 ): Promise<void> {
-  const listeners = await readAddresses(host);
+  const listeners = await host.call('listener.addresses', null);
   const urls = clientUrls(lab);
   const nodes = lab.nodes.map(({ name, ports }) => ({
     name,

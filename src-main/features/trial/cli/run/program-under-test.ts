@@ -320,7 +320,7 @@ export class ProgramUnderTest {
     const instance = new Instance(command, { NATS_URL: this.#url() });
     const { pid } = instance;
     this.#instances.push(instance);
-    // Without the claim, as with a host of an earlier version, each connection keeps its own name.
+    // If the claim fails, each connection keeps its own name.
     if (pid !== undefined)
       this.#view.host.call('runner.claim', { pid, name: command.ofProject?.name ?? null }).catch(() => undefined);
     return instance;
