@@ -19,7 +19,7 @@ import { followBoot, type BootResult } from './boot.ts';
 import { ClusterConfig } from './cluster-config.ts';
 import { portsIn, type ClusterLayout } from './cluster-layout.ts';
 import { ClusterLinks } from './cluster-links.ts';
-import type { ClusterOptions, ConfigChange, Given } from './cluster-options.ts';
+import type { ClusterOptions, ConfigChange } from './cluster-options.ts';
 import { writeNodeFiles } from './node-files.ts';
 import { NodeStore, settleStore } from './node-store.ts';
 import { NodeSupervisor, type NodeControl } from './node-supervisor.ts';
@@ -299,11 +299,6 @@ export class Cluster {
     await this.#links.updateListeners();
     await this.#config.writeAccess();
     await Promise.all(this.#layout.nodes.map((node) => this.#writeFiles(node)));
-  }
-
-  /** The same as `rewrite({ account })`, under the name that the first release published. */
-  writeAccount(account: Given<AccountExtras>): Promise<void> {
-    return this.rewrite({ account });
   }
 
   states(): Record<NodeName, NodeState> {

@@ -60,7 +60,7 @@ describe.runIf(release.isThere)('the project and the files that the third releas
     expect(design?.map?.places).toEqual(manifest.design.places);
     expect(Object.keys(design?.map?.groups ?? {})).toEqual(manifest.design.groups);
     expect(applied.map(({ title }) => title)).toEqual(manifest.applied);
-    for (const { id } of applied) expect((await lab.call('applied.text', { id })).text).toContain('PARCELS');
+    for (const { id } of applied) expect(JSON.stringify(await lab.call('applied.plan', { id }))).toContain('PARCELS');
   });
 
   test('the run of the experiment has its report', async () => {

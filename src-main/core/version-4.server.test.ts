@@ -10,6 +10,7 @@ import { CliLab } from '#cli/testing/run-cli.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { judgeCase, parseCase } from '#features/diagnosis/model/case-file.ts';
 import { readProject } from '#features/project/service/read-project.ts';
+import { parseLesson } from '#features/teaching/model/lesson/lesson-text.ts';
 import { describeStreams, EarlierRelease } from './testing/earlier-release.ts';
 import { tempFolder } from './testing/temp-folder.ts';
 import { TestCore } from './testing/test-core.ts';
@@ -127,7 +128,7 @@ describe.runIf(release.isThere)('what the fourth release has stored', () => {
 
     expect(await lab.call('experiment.check', { text: release.read('experiment.yaml').toString() })).toEqual([]);
     expect((await lab.call('experiment.report', { runId, as: 'json' })).text).toContain('jetlab-experiment-report');
-    expect(await lab.call('lesson.check', { text: release.read('lesson.yaml').toString() })).toEqual([]);
+    expect(parseLesson(release.read('lesson.yaml').toString()).problems).toEqual([]);
     for (const [name, [code]] of Object.entries(manifest.cases))
       expect(judgeCase(parseCase(release.read(name).toString(), name)).findings[0]).toMatchObject({ code });
     expect(await cli.run('audit', '--from', release.path('audit.json'))).toMatchObject({ code: 0, err: '' });

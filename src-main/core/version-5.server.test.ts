@@ -9,6 +9,7 @@ import { parseDesign } from '#features/design/model/text/parse.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import { judgeCase, parseCase } from '#features/diagnosis/model/case-file.ts';
 import { readProject } from '#features/project/service/read-project.ts';
+import { parseLesson } from '#features/teaching/model/lesson/lesson-text.ts';
 import { readSavedTraces, SAVED_TRACES } from '#features/trace/service/saved-traces.ts';
 import { describeStreams, EarlierRelease } from './testing/earlier-release.ts';
 import { tempFolder } from './testing/temp-folder.ts';
@@ -127,7 +128,7 @@ describe.runIf(release.isThere)('what the fifth release has stored', () => {
     const { lab, manifest } = stored;
     await using cli = await CliLab.make();
 
-    expect(await lab.call('lesson.check', { text: release.read('lesson.yaml').toString() })).toEqual([]);
+    expect(parseLesson(release.read('lesson.yaml').toString()).problems).toEqual([]);
     for (const [name, [code]] of Object.entries(manifest.cases))
       expect(judgeCase(parseCase(release.read(name).toString(), name)).findings[0]).toMatchObject({ code });
     expect(await cli.run('audit', '--from', release.path('audit.json'))).toMatchObject({ code: 0, err: '' });

@@ -14,7 +14,6 @@ import { command, topic } from '#platform/protocol/contract.ts';
 import { EXPERIMENT_FILE } from './model/file-limit.ts';
 
 const oneFile = z.object({ file: ExperimentFileName, from: z.enum(['catalogue', 'workspace']) });
-const path = z.array(z.union([z.string(), z.number().int()])).max(12);
 const text = z.string().max(EXPERIMENT_FILE.maxBytes);
 
 export const experiment = {
@@ -34,15 +33,6 @@ export const experiment = {
   'experiment.check': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),
   /** Returns the probable mistakes of an experiment that can run, such as an unknown field of a fault. */
   'experiment.warnings': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),
-  /**
-   * Changes the value at `path` in an experiment's text, and keeps comments and everything else. If `value` is omitted,
-   * removes the value at `path`.
-   */
-  'experiment.edit': command({
-    effect: 'local',
-    input: z.object({ text, path, value: z.unknown().optional() }),
-    output: z.object({ text: z.string() }),
-  }),
   /**
    * Starts an experiment, and returns as soon as it has begun; `experiment.status` reports its progress. If the
    * experiment deletes data, `confirm` must be its name.

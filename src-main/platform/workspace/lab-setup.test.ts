@@ -172,10 +172,3 @@ test('a missing file is restored from the database, and the user is told who get
 
   expect(reopen(folder.path).notices).toEqual([expect.stringMatching(/was missing.*1 node, and clients need a login/)]);
 });
-
-test('what an older version has changed in between counts', () => {
-  using folder = tempFolder();
-  runSql(usedWorkspace(folder.path), "UPDATE lab_state SET value = '5' WHERE key = 'size'");
-
-  expect(reopen(folder.path).setup).toEqual({ ...SAVED, size: 5 });
-});

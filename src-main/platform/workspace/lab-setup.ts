@@ -141,9 +141,7 @@ export class LabSetupStore {
     const copy = this.#readRows();
     if (text !== null && file !== null) {
       const { version: _, ...setup } = file;
-      // If the digest matches, setup.json has not changed since it was copied to the database. Any difference between
-      // the two then comes from an older Jetlab, which writes only to the database, so the database wins.
-      if (this.#rows.get(DIGEST_ROW) === digest(text)) return { ...setup, ...copy.valid };
+      if (this.#rows.get(DIGEST_ROW) === digest(text)) return setup;
       this.#keepOverwritten(copy.valid, setup);
       // A value that the file lacks is taken from the database. Jetlab never removes a value from the file, so it must
       // have been deleted by hand.

@@ -21,8 +21,6 @@ export type DesignerRoute = { at: 'list' } | { at: 'design'; id: string; view: V
  */
 export function routeOf([, id, view]: readonly string[]): DesignerRoute {
   if (!id) return { at: 'list' };
-  // Links and saved windows can still use `flow` for the system map.
-  if (view === 'flow') return { at: 'design', id, view: 'system' };
   return { at: 'design', id, view: VIEWS.find((candidate) => candidate === view) ?? 'map' };
 }
 

@@ -7,7 +7,7 @@ import { parseJson } from '#platform/workspace/state-rows.ts';
 import type { Workspace } from '#platform/workspace/workspace.ts';
 import { PORT_BASE_KEY } from './store-keys.ts';
 
-/** `lab/ports.json`. It is not a part of setup.json, where older versions of Jetlab take a new field for damage. */
+/** `lab/ports.json`. */
 const PortsFile = z.object({
   /** The first port that the user chose; `null` for Automatic. */
   portBase: Settings.shape.portBase,

@@ -75,8 +75,6 @@ export const Verdict = z.object({
   checks: z.array(z.intersection(z.object({ code: z.string() }), CheckResult)),
   /** For a consumer: what a client would get from a pull now. */
   next: NextDelivery.optional(),
-  /** The sentences of the `checks` that are ruled out. */
-  excluded: z.array(z.string()),
   /** What a publish would do. Only set in the diagnosis of a publish. */
   outcome: PublishOutcome.optional(),
 });

@@ -59,11 +59,10 @@ function run<Case>(rule: Rule<Case>, context: Case, { findings, checks }: Judged
 }
 
 /**
- * Completes a verdict: orders its findings, computes `excluded`, defaults missing lists to empty, and withdraws any
+ * Completes a verdict: orders its findings, defaults missing lists to empty, and withdraws any
  * forecast that the findings make uncertain.
  */
 export function verdictOf(parts: Pick<Verdict, 'about' | 'at' | 'findings'> & Partial<Verdict>): Verdict {
   const { balance = [], facts = [], checks = [] } = parts;
-  const excluded = checks.flatMap(({ result, text }) => (result === 'ruled-out' ? text : []));
-  return withoutUnsureForecast({ ...parts, findings: ranked(parts.findings), balance, facts, checks, excluded });
+  return withoutUnsureForecast({ ...parts, findings: ranked(parts.findings), balance, facts, checks });
 }

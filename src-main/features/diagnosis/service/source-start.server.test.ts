@@ -3,6 +3,7 @@ import { headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { ConfiguredServer, oldServerProgram, until } from '#broker/testing/index.ts';
 import { openWith } from '#features/connection/service/testing/open-with.ts';
+import { ruledOut } from './testing/ruled-out.ts';
 
 test(
   'on nats-server 2.10, a source that skips messages of a new origin says so',
@@ -50,8 +51,8 @@ test(
       severity: 'critical',
       cause: expect.stringContaining('ORIGIN was created again'),
     });
-    expect(skipped.excluded).not.toContain('No origin has a message for it beyond its position.');
-    expect(whole.excluded).toContain('No origin has a message for it beyond its position.');
+    expect(ruledOut(skipped)).not.toContain('No origin has a message for it beyond its position.');
+    expect(ruledOut(whole)).toContain('No origin has a message for it beyond its position.');
   },
 );
 
@@ -74,10 +75,10 @@ test('a source whose origin has lost its storage does not have the newest messag
   await js.publish('copy', '', { headers: earlier });
   await streams.deleteMessage('COPY', 1);
 
-  const { findings, excluded } = await opened.core
+  const { findings, checks } = await opened.core
     .hostFor('cli', 'context/old')
     .call('doctor.thing', { kind: 'stream', stream: 'COPY', watchMs: 300 });
 
   expect(findings[0]?.cause).toContain('is of an earlier ORIGIN');
-  expect(excluded).not.toContain('No origin has a message for it beyond its position.');
+  expect(ruledOut({ checks })).not.toContain('No origin has a message for it beyond its position.');
 });

@@ -32,7 +32,6 @@ import type { AppLog } from '#platform/workspace/app-log.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { experiment } from '../contract.ts';
 import { ExperimentFiles, isDestructive, needsOf } from './experiment-files.ts';
-import { editExperiment } from './file/edit-experiment.ts';
 import { parseExperiment, remarksOf, warningsOf } from './file/parse-experiment.ts';
 import { labContext } from './lab-context.ts';
 import { MadeStream } from './made-stream.ts';
@@ -99,7 +98,6 @@ export class ExperimentService {
       },
       'experiment.check': ({ text }) => parseExperiment(text, this.#nodes).problems,
       'experiment.warnings': ({ text }) => remarksOf(text),
-      'experiment.edit': ({ text, path, value }) => ({ text: editExperiment(text, path, value) }),
       'experiment.start': (input, caller) => {
         const { runId } = this.start(input, caller.actor);
         endWithCaller(caller, () => this.#running?.tracker.run.runId === runId && this.#running.stop.abort());

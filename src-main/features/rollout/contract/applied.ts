@@ -11,14 +11,6 @@ const id = Applied.shape.id;
 export const applied = {
   /** The last 100 applies, newest first. */
   'applied.list': topic({ past: 'none', params: z.null(), value: z.array(Applied) }),
-  /**
-   * The text of the design that was applied. `null` if the history entry is an undo, or one phase of a subject rename.
-   */
-  'applied.text': command({
-    effect: 'read',
-    input: z.object({ id }),
-    output: z.object({ text: z.string().nullable() }),
-  }),
   'applied.plan': command({ effect: 'read', input: z.object({ id }), output: TakeBackPlan }),
   /** Undoes an apply, completely or not at all. The undo is recorded too, so it can be undone itself. */
   'applied.takeBack': command({ effect: 'write', input: z.object({ id }), output: ApplyReport }),

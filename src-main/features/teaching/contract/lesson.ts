@@ -72,12 +72,6 @@ export const lesson = {
     output: nothing,
   }),
 
-  /** Checks the text of a lesson file, and returns its errors in the order of the text; empty if it is valid. */
-  'lesson.check': command({
-    effect: 'local',
-    input: z.object({ text: z.string().max(200_000) }),
-    output: z.array(FileProblem),
-  }),
   /** Saves the text as a lesson of the workspace, with the id from the text. Saves nothing if there are problems. */
   'lesson.import': command({
     effect: 'local',

@@ -48,7 +48,7 @@ export const why = tool({
       : asset.kind === 'consumer'
         ? host.call('doctor.consumer', asset)
         : host.call('doctor.thing', asset));
-    const { balance, findings, facts, checks, excluded: _, ...rest } = verdict;
+    const { balance, findings, facts, checks, ...rest } = verdict;
     const { forTarget } = await import('#features/diagnosis/model/for-target.ts');
     const { cause, effect, action, proof } = answerOf(forTarget(verdict, call.session.cli.site, null));
     return {

@@ -24,9 +24,8 @@ export interface DesignProblem {
    * - `newer`: an unknown field, perhaps from a newer version. It is kept.
    * - `twice`: a name or subject that occurs twice.
    * - `rounded`: a number with more digits than the design can hold.
-   * - `ambiguous`: a duration that an earlier version of Jetlab read as another value.
    */
-  kind: 'text' | 'value' | 'newer' | 'twice' | 'rounded' | 'ambiguous';
+  kind: 'text' | 'value' | 'newer' | 'twice' | 'rounded';
   severity: 'error' | 'warning';
   text: string;
 }
@@ -79,7 +78,7 @@ export function parseDesign(text: string): ParsedDesign {
     ...locateOffset(read.offsetOf(issue.path)),
     path: issue.path.join('.'),
     kind: issue.kind,
-    severity: issue.kind === 'newer' || issue.kind === 'ambiguous' ? 'warning' : 'error',
+    severity: issue.kind === 'newer' ? 'warning' : 'error',
     text: issue.text,
   }));
   for (const { offset, text: reported } of roundedNumbers(text, design))

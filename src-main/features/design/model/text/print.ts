@@ -1,6 +1,5 @@
 import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
 import { DESIGN_LISTS, PlannedService, type Design, type DesignList } from '../document.ts';
-import { AMBIGUOUS_KEY, withAmbiguousTexts } from './ambiguous-durations.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
 import { NANOS_FIELDS, UNREAD_KEY, type UnreadFields, type UnreadItems } from './read-design.ts';
 import { writeScalar } from './write-scalar.ts';
@@ -113,9 +112,7 @@ export function printDesignJson(design: Design): string {
 }
 
 function jsonItems(list: DesignList, items: readonly unknown[], unread: UnreadItems): unknown[] {
-  return withUnread(list, items, unread).map((item) =>
-    isMap(item) ? withAmbiguousTexts(item, Object.fromEntries(fieldsOf(list, item))) : item,
-  );
+  return withUnread(list, items, unread).map((item) => (isMap(item) ? Object.fromEntries(fieldsOf(list, item)) : item));
 }
 
 function withUnread(list: DesignList, items: readonly unknown[], unread: UnreadItems): unknown[] {
@@ -143,7 +140,7 @@ function printItem(out: string[], list: DesignList, item: unknown): void {
 export function itemInFile(list: DesignList, item: Record<string, unknown>): Record<string, unknown> {
   const isConfig = list === 'streams' || list === 'consumers';
   const fields = fieldsOf(list, item).map(([key, value]) => [key, isConfig ? valueInFile(key, value) : value]);
-  return withAmbiguousTexts(item, Object.fromEntries(fields));
+  return Object.fromEntries(fields);
 }
 
 /** Converts a field of a stream or consumer to its form in the file, where durations are texts such as `30d`. */
@@ -267,7 +264,7 @@ function printComment(out: string[], comment: string | undefined, indent: string
 }
 
 function isOwn(key: string): boolean {
-  return key === COMMENT_KEY || key === UNREAD_KEY || key === AMBIGUOUS_KEY;
+  return key === COMMENT_KEY || key === UNREAD_KEY;
 }
 
 function keyInFile(key: string): string {

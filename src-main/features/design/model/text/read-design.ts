@@ -20,7 +20,6 @@ import {
   type DesignList,
 } from '../document.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
-import { AMBIGUOUS_KEY, describeAmbiguous, readAmbiguous, type AmbiguousDuration } from './ambiguous-durations.ts';
 import { choicesOf } from './letter-case.ts';
 import { misspeltFields } from './misspelt-fields.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
@@ -36,7 +35,7 @@ export type UnreadItems = readonly { list: DesignList; at: number; value: unknow
 
 export interface ReadIssue {
   path: (string | number)[];
-  kind: 'value' | 'newer' | 'twice' | 'ambiguous';
+  kind: 'value' | 'newer' | 'twice';
   text: string;
   /** Where a string would be valid in place of a number. */
   textPaths?: Path[];
@@ -177,7 +176,7 @@ function readItem(list: DesignList, raw: unknown, path: (string | number)[], iss
     issues.push({ path, kind: 'value', text: `An entry of ${list} must be a map with ${NEEDED[list].join(' and ')}` });
     return null;
   }
-  const item = list === 'streams' || list === 'consumers' ? readUnits(raw as Fields, path, issues) : (raw as Fields);
+  const item = list === 'streams' || list === 'consumers' ? withoutUnits(raw as Fields) : (raw as Fields);
   const schema = ITEMS[list];
   const read = schema.safeParse(item);
   if (read.success) {
@@ -242,25 +241,6 @@ function isPlainField(key: string, value: unknown): boolean {
     default:
       return key === 'example' || key === COMMENT_KEY;
   }
-}
-
-/** Like `withoutUnits`, and reports and keeps the durations whose meaning has changed. */
-function readUnits(raw: Fields, path: (string | number)[], issues: ReadIssue[]): Fields {
-  const ambiguous = ambiguousDurations(raw, []);
-  for (const duration of ambiguous)
-    issues.push({ path: [...path, ...duration.path], kind: 'ambiguous', text: describeAmbiguous(duration) });
-  return { ...withoutUnits(raw), ...(ambiguous.length > 0 && { [AMBIGUOUS_KEY]: ambiguous }) };
-}
-
-function ambiguousDurations(value: unknown, path: (string | number)[]): AmbiguousDuration[] {
-  if (Array.isArray(value)) return value.flatMap((inner, at) => ambiguousDurations(inner, [...path, at]));
-  if (isMap(value))
-    return Object.entries(value).flatMap(([key, inner]) =>
-      key === 'metadata' ? [] : ambiguousDurations(inner, [...path, key]),
-    );
-  const isDuration = typeof value === 'string' && path.some((key) => NANOS_FIELDS.has(String(key)));
-  const read = isDuration ? readAmbiguous(value) : null;
-  return read === null ? [] : [{ ...read, path }];
 }
 
 /**

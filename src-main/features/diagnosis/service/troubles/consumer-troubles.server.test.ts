@@ -2,6 +2,7 @@ import { type JsMsg, type StreamConfig } from '@nats-io/jetstream';
 import { nanos } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
+import { ruledOut } from '../testing/ruled-out.ts';
 import { ackAll, commands, on, row, said, troubleLab, warnings } from '../testing/trouble-lab.ts';
 
 /* Reproduces problems with consumers that users have reported, and checks Jetlab's diagnosis of each. */
@@ -174,7 +175,7 @@ test('repetitions are not ruled out after a reset, or after the restart of a con
       return now.findings.some(({ code }) => code === 'consumer.started-over') ? now : null;
     });
     expect(row(verdict, 'Repeated')).toMatch(/^unknown/);
-    expect(verdict.excluded.join()).not.toContain('twice');
+    expect(ruledOut(verdict).join()).not.toContain('twice');
   }
   // n3 can have been the meta leader, and the next tests create streams.
   await until('a stream can be created', () =>

@@ -2,6 +2,7 @@ import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
+import { ruledOut } from '../testing/ruled-out.ts';
 
 test('a memory stream that a restart has emptied says so, also after new messages', async () => {
   await using lab = await TestCore.ready({ elections: 'quick' });
@@ -23,9 +24,9 @@ test('a memory stream that a restart has emptied says so, also after new message
       lab.call('doctor.thing', { kind: 'stream', stream, watchMs: 300 }),
       lab.call('doctor.consumer', { stream, consumer: 'w', watchMs: 300 }),
     ]);
-    return verdicts.map(({ findings, excluded }) => ({
+    return verdicts.map(({ findings, checks }) => ({
       isLost: findings.some(({ code }) => code === 'stream.memory-lost'),
-      reassures: excluded.join().includes('a message for each of its sequences'),
+      reassures: ruledOut({ checks }).join().includes('a message for each of its sequences'),
     }));
   };
 

@@ -2,6 +2,7 @@ import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import type { Verdict } from '../../model/finding.ts';
+import { ruledOut } from '../testing/ruled-out.ts';
 import { on, row, troubleLab, warnings } from '../testing/trouble-lab.ts';
 
 const { lab, make, whyStream, whyConsumer } = troubleLab();
@@ -76,7 +77,7 @@ test('a damaged file is named, and so is the message that its server counts but 
     expect(warnings(verdict)).toContain('stream.unreadable');
     expect(verdict.findings.flatMap(({ evidence }) => evidence.map(({ value }) => value))).toContain(`sequence ${seq}`);
     expect(row(verdict, 'Gone')).toMatch(/^unknown/);
-    expect(verdict.excluded.join()).not.toContain('for each of its sequences');
+    expect(ruledOut(verdict).join()).not.toContain('for each of its sequences');
     expect(factsOf(verdict)).toContain('FLIP on n3: a byte changed');
   }
   await expect(lab.core.call('doctor.message', { stream: 'FLIP', seq })).rejects.toMatchObject({

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { editExperiment } from './edit-experiment.ts';
-import { parseExperiment, warningsOf } from './parse-experiment.ts';
+import { parseExperiment } from './parse-experiment.ts';
 
 const text = `# What happens to a stream whose leader dies.
 name: Kill the leader
@@ -64,27 +63,6 @@ describe('reports a problem with its line and column', () => {
   });
 });
 
-describe('an edit', () => {
-  test('changes one value and keeps comments and the rest', () => {
-    const edited = editExperiment(text, ['steps', 0, 'within'], '45s');
-
-    expect(edited).toBe(text.replace('within: 20s', 'within: 45s'));
-  });
-
-  test('removes a value', () => {
-    const edited = editExperiment(text, ['consumers'], undefined);
-
-    expect(edited).toContain('name: EXP # created for the run');
-    expect(edited).not.toContain('worker }\n');
-  });
-
-  test('adds a value', () => {
-    const edited = editExperiment(text, ['limits', 'publishGap'], '10s');
-
-    expect(parseExperiment(edited).file?.limits).toEqual({ publishGap: 10_000 });
-  });
-});
-
 test('reports a subject of a permission that no server accepts', () => {
   const users = 'users: [{ name: ann, publish: { deny: [exp..a] } }]\n';
 
@@ -108,7 +86,9 @@ test('an unknown field of a fault is named, with the nearest field of that kind 
   const latency = (field: string) =>
     text.replace(/node\.kill, aim: (\{.*?\})/, `link.latency, link: { around: $1 }, ms: 5, ${field}: 5`);
 
-  expect(warningsOf(latency('jitterMs'))).toEqual([]);
-  expect(warningsOf(latency('jitter'))).toEqual([expect.stringMatching(/^Line 16.*name is jitterMs/)]);
-  expect(warningsOf(latency('delay'))).toEqual([expect.stringMatching(/the field delay\.$/)]);
+  const problemsOf = (field: string) => parseExperiment(latency(field)).problems;
+
+  expect(problemsOf('jitterMs')).toEqual([]);
+  expect(problemsOf('jitter')).toMatchObject([{ line: 16, text: expect.stringContaining('name is jitterMs') }]);
+  expect(problemsOf('delay')).toMatchObject([{ text: expect.stringMatching(/the field delay$/) }]);
 });

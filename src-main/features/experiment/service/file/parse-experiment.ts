@@ -1,5 +1,6 @@
 import { ExperimentFile } from '#domain/experiment/experiment-file.ts';
 import {
+  describeUnknown,
   readYamlFile,
   type ReadYaml,
   type YamlProblem,
@@ -8,8 +9,7 @@ import {
 import { checkReferences, checkReplicas } from './check-references.ts';
 
 /**
- * Parses the YAML of an experiment. Returns either the experiment, or its problems in the order of the text. An
- * unknown field of a fault is only a warning, because released versions ran such files.
+ * Parses the YAML of an experiment. Returns either the experiment, or its problems in the order of the text.
  *
  * @param nodes the number of nodes in the lab; more replicas than that are a problem. If omitted, replicas are not
  * checked
@@ -18,7 +18,7 @@ export function parseExperiment(source: YamlSource, nodes = Infinity): ReadYaml<
   return readYamlFile<ExperimentFile>(
     source,
     ExperimentFile as never,
-    (file) => [...checkReferences(file), ...checkReplicas(file, nodes)],
+    (file, unknown) => [...unknown.map(describeUnknown), ...checkReferences(file), ...checkReplicas(file, nodes)],
     () => [],
   );
 }

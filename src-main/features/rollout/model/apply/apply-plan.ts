@@ -12,7 +12,6 @@ import {
   type PlannedStream,
 } from '#features/design/model/document.ts';
 import { firstAccountOnly } from '#features/design/model/isolation/accounts.ts';
-import { describeAmbiguous, findReinterpreted } from '#features/design/model/text/ambiguous-durations.ts';
 import { consumerWire, wire, type Config } from '#features/design/model/wire-config.ts';
 
 /** The text for an asset that does not answer. Jetlab cannot tell why: its nodes may be down, or in an election. */
@@ -81,7 +80,7 @@ export function planApply(design: Design, live: LiveAssets, remove: ReadonlySet<
     if (kind === 'stream' && (state === 'plan-only' || state === 'differs')) {
       const [plan, there] = [streamOf(design.streams, name), streamOf(live.streams, name)];
       if (plan === undefined) continue;
-      const step = unlessReinterpreted(putStream(plan, there, difference), plan, difference);
+      const step = putStream(plan, there, difference);
       const narrows = there !== undefined && gives(there, plan, design.streams);
       // If a stream both gives up subjects and gains new ones, split its update in two. The first update runs early and
       // only removes subjects, so that other streams can take those subjects.
@@ -252,16 +251,7 @@ function putConsumer(design: Design, live: LiveAssets, difference: Difference): 
           isNew: false,
         },
   };
-  return unlessReinterpreted(step, plan, difference);
-}
-
-/** Refuses an update that nobody asked for: the file is unchanged, and only Jetlab reads a duration differently. */
-function unlessReinterpreted(step: ApplyStep, plan: object, { fields }: Difference): ApplyStep {
-  const refused = fields.flatMap((field) => {
-    const duration = findReinterpreted(plan, field);
-    return duration === undefined ? [] : `${field.field} ${describeAmbiguous(duration)}`;
-  });
-  return refused.length === 0 ? step : { ...step, refused: [...step.refused, ...refused], isInvalid: true };
+  return step;
 }
 
 function deleteStream(stream: string, live: LiveAssets): ApplyStep {

@@ -36,7 +36,6 @@ export class TakeBackService {
     const { log } = options;
     this.served = serve(applied, {
       'applied.list': () => log.list,
-      'applied.text': ({ id }) => ({ text: log.read(id).text }),
       'applied.plan': async ({ id }) => {
         const { steps, remarks, questions } = await this.#plan(log.read(id));
         return { steps: steps.map(withoutRequests), remarks, questions };

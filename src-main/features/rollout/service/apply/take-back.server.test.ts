@@ -46,7 +46,6 @@ test('takes an apply back with its deleted streams, and that back too', async ()
     ['Design second', 'app'],
     ['Design first', 'app'],
   ]);
-  expect(await host.call('applied.text', { id })).toEqual({ text: SECOND });
 
   const plan = await host.call('applied.plan', { id });
   expect(plan.steps.map(({ title }) => title)).toEqual([

@@ -13,7 +13,6 @@ import type { LessonFile } from '../../model/lesson/lesson-file.ts';
 import { type LessonProfile, type LessonRun, type LessonSummary } from '../../model/lesson/lesson.ts';
 import { withoutPrograms } from '../../model/lesson/without-programs.ts';
 import type { CourseStore } from '../course-store.ts';
-import { parseLesson } from './file/parse-lesson.ts';
 import type { LearnerStore } from './learner-store.ts';
 import { Learners } from './learners.ts';
 import { lessonFiles } from './lesson-files.ts';
@@ -112,7 +111,6 @@ export class LessonService {
       'lesson.selectProfile': ({ id }) => this.#changed(() => this.#learners.select(id)),
       'lesson.renameProfile': ({ id, name }) => this.#changed(() => this.#learners.rename(id, name)),
       'lesson.removeProfile': ({ id, confirm }) => this.#changed(() => this.#learners.remove(id, confirm)),
-      'lesson.check': ({ text }) => parseLesson(text).problems,
       'lesson.import': async ({ text, replace }) => {
         const answer = await this.#files.keep(text, replace);
         this.#notify();
