@@ -7,7 +7,7 @@ import { commandsIn } from '#cli/testing/commands-in.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
 import { parseError } from '#cli/testing/whole-program.ts';
 import { parseExperiment } from '#features/experiment/service/file/parse-experiment.ts';
-import { parseLesson } from '#features/teaching/model/lesson/lesson-text.ts';
+import { parseLesson } from '#features/teaching/service/lesson/file/parse-lesson.ts';
 import { tempFolder } from './testing/temp-folder.ts';
 
 /** The commit of the last release. Move it with each release. */

@@ -10,7 +10,7 @@ import { CliLab } from '#cli/testing/run-cli.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { judgeCase, parseCase } from '#features/diagnosis/model/case-file.ts';
 import { readProject } from '#features/project/service/read-project.ts';
-import { parseLesson } from '#features/teaching/model/lesson/lesson-text.ts';
+import { parseLesson } from '#features/teaching/service/lesson/file/parse-lesson.ts';
 import { describeStreams, EarlierRelease } from './testing/earlier-release.ts';
 import { tempFolder } from './testing/temp-folder.ts';
 import { TestCore } from './testing/test-core.ts';

@@ -9,7 +9,7 @@ import { parseDesign } from '#features/design/model/text/parse.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import { judgeCase, parseCase } from '#features/diagnosis/model/case-file.ts';
 import { readProject } from '#features/project/service/read-project.ts';
-import { parseLesson } from '#features/teaching/model/lesson/lesson-text.ts';
+import { parseLesson } from '#features/teaching/service/lesson/file/parse-lesson.ts';
 import { readSavedTraces, SAVED_TRACES } from '#features/trace/service/saved-traces.ts';
 import { describeStreams, EarlierRelease } from './testing/earlier-release.ts';
 import { tempFolder } from './testing/temp-folder.ts';
@@ -125,7 +125,7 @@ describe.runIf(release.isThere)('what the fifth release has stored', () => {
   });
 
   test('the lesson, the diagnoses, the audit and the second project are read', async () => {
-    const { lab, manifest } = stored;
+    const { manifest } = stored;
     await using cli = await CliLab.make();
 
     expect(parseLesson(release.read('lesson.yaml').toString()).problems).toEqual([]);
