@@ -13,7 +13,8 @@ const CONTRACTS = [
   'src-main/platform/protocol/**',
 ];
 /** Packages without I/O that a model may use. */
-const PURE_PACKAGES = 'npm:{re2js,fflate,read-excel-file,@dagrejs/dagre,unbash,mdast,mdast-util-from-markdown}';
+const PURE_PACKAGES =
+  'npm:{re2js,fflate,read-excel-file,@dagrejs/dagre,unbash,mdast,mdast-util-*,micromark-extension-gfm-table}';
 const NODE = ['node:*', 'npm:@nats-io/*', 'broker/**'];
 const HOST = [...PURE, ...CONTRACTS, ...NODE, 'src-main/platform/**'];
 const SERVICES = ['src-main/features/*/service/**', 'src-main/features/*.ts', 'src-main/core/**'];
@@ -24,8 +25,8 @@ const WINDOW = [...PURE, ...CONTRACTS, REACT, 'src-renderer/{host,state,ui,actio
 /** Files that match `files` may import what matches `may`. The first row that matches a file applies to it. */
 export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
   { files: ['broker/domain/yaml/**'], may: ['npm:{zod,yaml}', 'broker/domain/**'] },
-  { files: ['broker/domain/**'], may: ['npm:zod', 'broker/domain/yaml/**'] },
-  { files: ['broker/**'], may: ['npm:zod', ...NODE] },
+  { files: ['broker/domain/**'], may: ['npm:{zod,@exodus/bytes}', 'broker/domain/yaml/**'] },
+  { files: ['broker/**'], may: ['npm:{zod,fflate}', ...NODE] },
 
   { files: ['src-main/features/*/model/**'], may: [...PURE, PURE_PACKAGES] },
   { files: CONTRACTS, may: PURE },

@@ -103,7 +103,7 @@ function readEnds(path: string, size: number): string {
     return bytes.subarray(0, readSync(descriptor, bytes, 0, length, from));
   };
   try {
-    if (size <= 2 * PART_BYTES) return fileText(path, read(0, size), TextDecoder);
+    if (size <= 2 * PART_BYTES) return fileText(path, read(0, size));
     return `${read(0, PART_BYTES).toString()}\n${read(size - PART_BYTES, PART_BYTES).toString()}`;
   } finally {
     closeSync(descriptor);

@@ -41,6 +41,8 @@ test('what the most used commands load is small: no schemas, no TLS, nothing of 
 
   expect(files.size).toBeGreaterThan(40);
   expect([...others].toSorted()).toEqual([
+    // The build keeps only one small function of it.
+    '@exodus/bytes/encoding-lite.js',
     'commander',
     ...['fs', 'net', 'os', 'path', 'url', 'util'].map((name) => `node:${name}`),
   ]);

@@ -1,6 +1,6 @@
 import { readLimited, unreadable } from '#broker/files/index.ts';
-import { ANY_FILE, type FileLimit } from '#domain/text/file-limit.ts';
-import { fileText, savedText } from '#domain/text/file-text.ts';
+import { ANY_FILE } from '#domain/text/file-limit.ts';
+import { fileText } from '#domain/text/file-text.ts';
 
 /**
  * The text of a file from the command line; `-` is standard input.
@@ -8,17 +8,7 @@ import { fileText, savedText } from '#domain/text/file-text.ts';
  * @throws JetlabError `file-unreadable`, `file-too-large`, `file-not-text`
  */
 export function readTextFile(path: string, limit = ANY_FILE): string {
-  return fileText(nameOf(path), readBytes(path, limit), TextDecoder);
-}
-
-/**
- * Like `readTextFile`, but falls back to Windows-1252, in which Excel and Java may save files. `remark` is a warning
- * about that guess for the user, or `null`.
- *
- * @throws JetlabError `file-unreadable`, `file-too-large`, `file-not-text`
- */
-export function readSavedFile(path: string, limit: FileLimit): { text: string; remark: string | null } {
-  return savedText(nameOf(path), readBytes(path, limit), TextDecoder);
+  return fileText(nameOf(path), readBytes(path, limit));
 }
 
 /** The bytes of a file; `-` is standard input. @throws JetlabError `file-unreadable`, `file-too-large` */

@@ -10,7 +10,7 @@ function entry(name: string, content: string, type = '0', size = content.length.
   return blocks;
 }
 
-const read = (...entries: Buffer[]) => [...tarEntries(Buffer.concat(entries), new TextDecoder())];
+const read = (...entries: Buffer[]) => [...tarEntries(Buffer.concat(entries))];
 
 test('a PAX header names only the next entry', () => {
   const entries = read(entry('pax', '25 path=obs/a=b/meta.inf\n', 'x'), entry('short', '{}'), entry('next', ''));

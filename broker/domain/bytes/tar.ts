@@ -1,3 +1,5 @@
+import { lossyText } from '#domain/text/file-text.ts';
+
 const BLOCK = 512;
 
 export interface TarEntry {
@@ -18,20 +20,20 @@ export interface TarEntry {
  * The package nanotar is not used: it does not expose the header and its checksum, and it cuts a PAX name at the first
  * `=`.
  */
-export function* tarEntries(tar: Uint8Array, decoder: { decode(bytes: Uint8Array): string }): Generator<TarEntry> {
+export function* tarEntries(tar: Uint8Array): Generator<TarEntry> {
   let longName: string | undefined;
   for (let at = 0; at + BLOCK <= tar.length;) {
     const header = tar.subarray(at, at + BLOCK);
     if (header.every((byte) => byte === 0)) return;
     const field = (from: number, length: number): string =>
-      decoder.decode(header.subarray(from, from + length)).replace(/\0[^]*$/, '');
+      lossyText(header.subarray(from, from + length)).replace(/\0[^]*$/, '');
     const stated = Number.parseInt(field(124, 12), 8);
     const size = stated >= 0 ? stated : null;
     const type = field(156, 1);
     const bytes = tar.subarray(at + BLOCK, at + BLOCK + (size ?? 0));
     yield { name: longName ?? field(0, 100), type, header, size, bytes };
     if (size === null) return;
-    longName = type === 'x' ? /^\d+ path=(.*)$/m.exec(decoder.decode(bytes))?.[1] : undefined;
+    longName = type === 'x' ? /^\d+ path=(.*)$/m.exec(lossyText(bytes))?.[1] : undefined;
     at += BLOCK * (1 + Math.ceil(size / BLOCK));
   }
 }

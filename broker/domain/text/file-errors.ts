@@ -22,7 +22,7 @@ const catalogue = {
   }),
   'file-not-text': (d: { name: string; line: number }) => ({
     message: `${d.name} is not UTF-8 text: line ${d.line} has bytes that are not valid.`,
-    help: 'Save it as UTF-8 in your editor and try again. Nothing was changed.',
+    help: 'Save it as UTF-8, in Excel as “CSV UTF-8”, and try again. Nothing was changed.',
   }),
   'file-unwritable': (d: { path: string; reason: string; wayOut?: string }) => ({
     message: `Jetlab cannot write to ${d.path}: ${d.reason}.`,

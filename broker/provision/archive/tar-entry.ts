@@ -13,7 +13,7 @@ export async function readTarGzEntry(archive: Buffer, baseName: string): Promise
 
 /** Like `readTarGzEntry`, for a tar that is not compressed. */
 export function readTarEntry(tar: Buffer, baseName: string): Buffer {
-  for (const { name, type, header, size, bytes } of tarEntries(tar, new TextDecoder())) {
+  for (const { name, type, header, size, bytes } of tarEntries(tar)) {
     checkHeader(header);
     if (size === null) throw new ArchiveError('the archive is damaged (tar number)');
     const isFile = type === '0' || type === '';

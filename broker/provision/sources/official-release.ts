@@ -65,7 +65,7 @@ export async function fetchRelease(wanted: {
   onProgress({ text: `Unpacking nats-server ${version}` });
   const archive = await readFile(file);
   const entry = programName(machine.platform);
-  const bytes = name.endsWith('.zip') ? await readZipEntry(archive, entry) : await readTarGzEntry(archive, entry);
+  const bytes = name.endsWith('.zip') ? readZipEntry(archive, entry) : await readTarGzEntry(archive, entry);
   const program = join(dir, entry);
   await writeFile(program, bytes, { mode: 0o755 });
   return program;

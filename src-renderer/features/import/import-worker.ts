@@ -12,8 +12,8 @@ addEventListener('message', ({ data }: MessageEvent<ImportAsk>) => void answer(d
 async function answer({ ask, name, files, only, columns, isOpening }: ImportAsk): Promise<void> {
   const notify = (message: ImportAnswer): void => postMessage(message);
   try {
-    if (isOpening && opensAsDesign(files, TextDecoder)) notify({ ask, is: 'design' });
-    else notify({ ask, is: 'read', result: await importFiles(files, name, only, TextDecoder, columns) });
+    if (isOpening && opensAsDesign(files)) notify({ ask, is: 'design' });
+    else notify({ ask, is: 'read', result: await importFiles(files, name, only, columns) });
   } catch (error) {
     notify({ ask, is: 'failed', error: toErrorData(error, 'design') });
   }

@@ -30,7 +30,7 @@ async function take(host: HostClient, given: Given): Promise<void> {
   const [first] = given.files;
   const name = given.files.length === 1 ? (first?.path ?? '') : given.name;
   const read = await readToOpen(given);
-  if (read === 'design' && first?.bytes) await createDesign(host, name, fileText(name, first.bytes, TextDecoder));
+  if (read === 'design' && first?.bytes) await createDesign(host, name, fileText(name, first.bytes));
   // A table whose columns were not recognized is not an error, because the dialog asks for their meanings.
   else if (read !== 'design' && read.fault !== null && read.columns === undefined)
     throw importError('design-not-imported', { name, reason: read.fault });

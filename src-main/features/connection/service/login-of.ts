@@ -158,7 +158,7 @@ function certificateAt(path: string): string {
   } catch (cause) {
     throw connectionError('login-not-in-file', { file: name, wanted: 'certificate' }, { cause });
   }
-  const text = fileText(name, bytes, TextDecoder);
+  const text = fileText(name, bytes);
   if (/-----BEGIN (?:TRUSTED )?CERTIFICATE-----/.test(text)) return text;
   throw connectionError('login-not-in-file', { file: name, wanted: 'certificate' });
 }

@@ -116,7 +116,7 @@ export function parseContext(text: string, name: string): Pick<ContextFile, 'fie
 
 function readContext(path: string): Pick<ContextFile, 'fields' | 'problem'> {
   try {
-    return parseContext(fileText(path, readLimited(path, SMALL_FILE), TextDecoder), path);
+    return parseContext(fileText(path, readLimited(path, SMALL_FILE)), path);
   } catch (error) {
     return unreadable(error instanceof JetlabError ? error.message : cannotRead(path, error));
   }
@@ -147,7 +147,7 @@ function namesIn(folder: string): string[] {
 
 function selectedName(path: string): string {
   try {
-    return fileText(path, readLimited(path, SMALL_FILE), TextDecoder).trim();
+    return fileText(path, readLimited(path, SMALL_FILE)).trim();
   } catch {
     return '';
   }

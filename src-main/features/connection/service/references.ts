@@ -35,7 +35,7 @@ export function contentOf(value: string): Source {
 /** @throws JetlabError `file-unreadable`, `file-not-text` */
 export function fileAt(typed: string): Source {
   const { bytes, name } = bytesAt(typed);
-  return { text: fileText(name, bytes, TextDecoder), name };
+  return { text: fileText(name, bytes), name };
 }
 
 /** @throws JetlabError `file-unreadable`, `file-too-large` */

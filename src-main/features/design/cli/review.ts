@@ -77,7 +77,7 @@ function versionOf(cli: Cli, name: string): Design {
   if (revision !== undefined) {
     const git = (...args: string[]) => spawnSync('git', args, { maxBuffer: 200e6 });
     const shown = git('cat-file', 'blob', name);
-    if (shown.status === 0) text = fileText(name, shown.stdout, TextDecoder);
+    if (shown.status === 0) text = fileText(name, shown.stdout);
     else if (
       git('cat-file', '-e', `${revision}^{commit}`).status === 0 &&
       existsSync(name.slice(revision.length + 1))

@@ -6,7 +6,7 @@ import { commandError } from '#domain/command-errors.ts';
 import { JetlabError } from '#domain/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
-import { encodingOf, fileText } from '#domain/text/file-text.ts';
+import { fileText, lossyText } from '#domain/text/file-text.ts';
 import { linkedDesigns } from '#platform/workspace/project-folder.ts';
 import type { DesignFile, TextEdit } from '../model/design.ts';
 import { designError } from '../model/errors.ts';
@@ -64,7 +64,7 @@ export class DesignFiles {
   /** @throws JetlabError `design-unknown`, `file-not-text` */
   read(id: string): { text: string; version: string } {
     const bytes = this.#bytes(id);
-    return { text: fileText(`${id}.yaml`, bytes, TextDecoder), version: versionOf(bytes) };
+    return { text: fileText(`${id}.yaml`, bytes), version: versionOf(bytes) };
   }
 
   /**
@@ -172,7 +172,7 @@ function versionOf(text: string | Buffer): string {
 
 /** Counts the items under `subjects` without parsing the YAML, which would take seconds for a large design. */
 function countSubjects(bytes: Buffer): number {
-  const text = new TextDecoder(encodingOf(bytes)).decode(bytes);
+  const text = lossyText(bytes);
   const start = text.search(/^subjects:/m);
   if (start < 0) return 0;
   const [section = ''] = text.slice(start).split(/\n(?=\w)/, 1);

@@ -51,7 +51,7 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
       const columns = readColumnUses(options.columns ?? '');
       const name = file === '-' ? 'imported' : parse(resolve(file)).name;
       const files = readGivenFiles(file);
-      const { imported: read, fault } = await importFiles(files, name, options.part ?? null, TextDecoder, columns);
+      const { imported: read, fault } = await importFiles(files, name, options.part ?? null, columns);
       if (fault !== null) throw importError('design-not-imported', { name: file, reason: fault });
       const proposals = proposePlaceholders(read.design);
       const [used, unused] = options.placeholders === true ? [proposals, []] : [[], proposals];

@@ -5,7 +5,7 @@ import { EXIT } from '#cli/exit-codes.ts';
 import type { Style } from '#cli/format/style.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
 import { chosenConnection, openRegistry } from '#cli/local-connections.ts';
-import { readSavedFile } from '#cli/text-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { jobOver } from '../contract/job-over.ts';
@@ -75,7 +75,7 @@ async function otherBucket(cli: Cli, { bucket = '', of }: DiffOptions): Promise<
 }
 
 async function otherFile(lab: Lab, file: string): Promise<Other> {
-  const { text } = readSavedFile(file, importLimit(file));
+  const text = readTextFile(file, importLimit(file));
   const format = importFormatOf(file, text);
   if (format === null) throw kvError('format-unknown', { name: file, formats: [...IMPORT_FORMATS] });
   requireImportSize(format, text.length);

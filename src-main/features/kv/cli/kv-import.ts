@@ -3,7 +3,7 @@ import type { Cli } from '#cli/cli.ts';
 import { requireLossConfirmed, lossOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
-import { readSavedFile } from '#cli/text-file.ts';
+import { readTextFile } from '#cli/text-file.ts';
 import { jobOver } from '../contract/job-over.ts';
 import { uploadText } from '../contract/upload.ts';
 import { kvError } from '../model/errors.ts';
@@ -48,7 +48,7 @@ export function addKvImportCommand(kv: Command, cli: () => Cli): void {
 }
 
 async function importFile(lab: Lab, cli: Cli, bucket: string, file: string, options: ImportOptions): Promise<void> {
-  const { text, remark } = readSavedFile(file, importLimit(file, options.format));
+  const text = readTextFile(file, importLimit(file, options.format));
   const format = options.format ?? importFormatOf(file, text);
   if (format === null) throw kvError('format-unknown', { name: file, formats: [...IMPORT_FORMATS] });
   requireImportSize(format, text.length);
@@ -56,7 +56,6 @@ async function importFile(lab: Lab, cli: Cli, bucket: string, file: string, opti
   const { existing, prefix, profile } = options;
   const oddNames = options.replaceNames ? 'replace' : 'refuse';
   const plan = await lab.host.call('kv.planImport', { upload, bucket, format, existing, prefix, profile, oddNames });
-  if (remark !== null) plan.remarks.unshift(remark);
   if (options.strict && plan.remarks.length > 0) process.exitCode = EXIT.fail;
   if (options.dryRun) {
     await lab.host.call('kv.uploadForget', { upload });

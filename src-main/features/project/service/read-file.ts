@@ -2,7 +2,7 @@ import { closeSync, openSync, readSync, statSync } from 'node:fs';
 import { readLimited, unreadable } from '#broker/files/index.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { SMALL_FILE, type FileLimit } from '#domain/text/file-limit.ts';
-import { encodingOf, fileText } from '#domain/text/file-text.ts';
+import { fileText, lossyText } from '#domain/text/file-text.ts';
 
 const HEAD_BYTES = 65_536;
 
@@ -29,7 +29,7 @@ export function readBytes(path: string, limit: FileLimit): Buffer {
 
 /** The text of a project's file. @throws JetlabError `file-unreadable`, `file-too-large`, `file-not-text` */
 export function readText(path: string, limit = SMALL_FILE): string {
-  return fileText(path, readBytes(path, limit), TextDecoder);
+  return fileText(path, readBytes(path, limit));
 }
 
 /**
@@ -41,7 +41,7 @@ export function readText(path: string, limit = SMALL_FILE): string {
 export function readTextIf(path: string, isWanted: (text: string) => boolean): string | null {
   if (regularFileSize(path) > SMALL_FILE.maxBytes) {
     const head = readHead(path);
-    if (!isWanted(new TextDecoder(encodingOf(head)).decode(head))) return null;
+    if (!isWanted(lossyText(head))) return null;
   }
   const text = readText(path);
   return isWanted(text) ? text : null;

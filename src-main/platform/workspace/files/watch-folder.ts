@@ -5,6 +5,7 @@ const POLL_MS = { file: 100, folder: 1_000 };
 
 /**
  * Calls back when a file of the folder is created, deleted or changed, until you call the returned function.
+ * chokidar does not fit: it misses a change right after the call, and loses a folder whose parent is replaced.
  */
 export function watchFolder(dir: string, changed: () => void): () => void {
   const { later, cancel } = debounced(dir, changed);

@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from 'react';
-import { requireFileSize } from '#domain/text/file-limit.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { uploadText } from '#features/kv/contract/upload.ts';
 import { importFormatOf, importLimit, requireImportSize } from '#features/kv/model/import-format.ts';
@@ -14,7 +13,7 @@ import { Field } from '#renderer/ui/Field.tsx';
 import { bytes } from '#renderer/ui/figures.ts';
 import { FileButton } from '#renderer/ui/FileButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
-import { readSaved } from '#renderer/ui/read-text.ts';
+import { readText } from '#renderer/ui/read-text.ts';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { TextArea } from '#renderer/ui/TextArea.tsx';
 import styles from './bulk.module.css';
@@ -32,7 +31,7 @@ interface ImportDialogProps {
 export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
   const host = useHost();
   const [text, setText, forget] = useKept('import', bucket, () => '');
-  const [file, setFile] = useState<{ name: string; size: number; remark: string | null } | null>(null);
+  const [file, setFile] = useState<{ name: string; size: number } | null>(null);
   const [chosenFormat, setFormat] = useState<KvImportFormat | null>(null);
   const [existing, setExisting] = useState<KvExisting>('overwrite');
   const [prefix, setPrefix] = useState('');
@@ -62,18 +61,17 @@ export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
       setError(null);
     };
   const choose = async (chosen: File) => {
-    let read: Awaited<ReturnType<typeof readSaved>>;
+    let read: string;
     try {
-      requireFileSize(chosen, importLimit(chosen.name));
-      read = await readSaved(chosen);
+      read = await readText(chosen, importLimit(chosen.name));
     } catch (thrown) {
       setError(toErrorData(thrown, 'kv.planImport'));
       return;
     }
-    changed(setText)(read.text);
+    changed(setText)(read);
     // Do not keep the file's text as a draft: it is still on the disk, and can be large.
     forget();
-    setFile({ name: chosen.name, size: chosen.size, remark: read.remark });
+    setFile({ name: chosen.name, size: chosen.size });
     setFormat(null);
   };
   const tryIt = () =>
@@ -84,8 +82,7 @@ export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
       const oddNames = replacesNames ? 'replace' : 'refuse';
       const chosen = profile.trim() === '' ? {} : { profile: profile.trim() };
       const made = await host.call('kv.planImport', { upload, bucket, format, existing, prefix, oddNames, ...chosen });
-      const remarks = [...(file?.remark ? [file.remark] : []), ...made.remarks];
-      if (isOpen.current) setPlan({ ...made, remarks });
+      if (isOpen.current) setPlan(made);
       else await host.call('kv.uploadForget', { upload });
     });
   const start = () =>

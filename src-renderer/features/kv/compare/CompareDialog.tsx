@@ -1,6 +1,5 @@
 import { useState } from 'react';
 import type { ConnectionId } from '#domain/connection/connection.ts';
-import { requireFileSize } from '#domain/text/file-limit.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { uploadText } from '#features/kv/contract/upload.ts';
 import { kvError } from '#features/kv/model/errors.ts';
@@ -17,7 +16,7 @@ import { counted } from '#renderer/ui/figures.ts';
 import { FileButton } from '#renderer/ui/FileButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
-import { readSaved } from '#renderer/ui/read-text.ts';
+import { readText } from '#renderer/ui/read-text.ts';
 import { Select } from '#renderer/ui/Select.tsx';
 import styles from '../bulk/bulk.module.css';
 import { DifferenceTable } from './DifferenceTable.tsx';
@@ -54,8 +53,7 @@ export function CompareDialog({ bucket, onClose }: { bucket: string; onClose: ()
     );
   const withFile = (file: File) =>
     compare(async () => {
-      requireFileSize(file, importLimit(file.name));
-      const { text } = await readSaved(file);
+      const text = await readText(file, importLimit(file.name));
       const format = importFormatOf(file.name, text);
       if (format === null) throw kvError('format-unknown', { name: file.name, formats: KvImportFormat.options });
       requireImportSize(format, text.length);

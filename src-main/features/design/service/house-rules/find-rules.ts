@@ -26,7 +26,7 @@ export function readRulesFile(path: string): HouseRules {
   } catch (cause) {
     throw unreadable(path, cause);
   }
-  const { rules, problems } = parseHouseRules(fileText(path, bytes, TextDecoder));
+  const { rules, problems } = parseHouseRules(fileText(path, bytes));
   const [first] = problems;
   if (rules !== null) return rules;
   const { line = 1, column = 1, text = 'it is empty' } = first ?? {};

@@ -42,7 +42,7 @@ export function serveHouseRules(dir: string): Served<typeof houseRules> {
 
 function textOf(path: string): string | null {
   try {
-    return fileText(path, readLimited(path, SMALL_FILE), TextDecoder);
+    return fileText(path, readLimited(path, SMALL_FILE));
   } catch {
     return null;
   }

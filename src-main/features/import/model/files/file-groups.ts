@@ -1,4 +1,4 @@
-import { fileText, type Decoder } from '#domain/text/file-text.ts';
+import { fileText } from '#domain/text/file-text.ts';
 import { archivedConsumers } from '../formats/backup/backup-archive.ts';
 import { crossFileVariableRemarks, type IncludedText } from '../formats/server-conf/includes.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
@@ -12,12 +12,12 @@ import type { GivenFile } from './given-file.ts';
 export const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
 
 /** Reads the consumers from each backup archive that has its backup.json beside it. Returns them as text, by path. */
-export function readArchives(files: readonly GivenFile[], Text: Decoder): ReadonlyMap<string, string> {
+export function readArchives(files: readonly GivenFile[]): ReadonlyMap<string, string> {
   const paths = new Set(files.map(({ path }) => path));
   const archives = new Map<string, string>();
   for (const { path, bytes } of files) {
     const isBackup = path.endsWith('.tar.s2') && paths.has(beside(path, 'backup.json'));
-    const text = isBackup && bytes !== null ? archivedConsumers(bytes, Text) : null;
+    const text = isBackup && bytes !== null ? archivedConsumers(bytes) : null;
     if (text !== null) archives.set(path, text);
   }
   return archives;
@@ -51,7 +51,6 @@ export async function readGroup(
   group: readonly GivenFile[],
   archives: ReadonlyMap<string, string>,
   included: ReadonlyMap<string, IncludedText[]>,
-  Text: Decoder,
   columns: ChosenColumns,
   around: Surroundings,
 ): Promise<ImportResult> {
@@ -59,12 +58,12 @@ export async function readGroup(
   const name = (first?.path ?? '').replace(/^.*\//, '').replace(/\.\w+$/, '');
   const pieces = included.get(first?.path ?? '');
   if (pieces === undefined && (first === undefined || others.length === 0))
-    return importFile(first ?? { path: '', bytes: new Uint8Array() }, name, null, Text, columns, around);
+    return importFile(first ?? { path: '', bytes: new Uint8Array() }, name, null, columns, around);
   const texts =
     pieces ??
     group.map(({ path, bytes }) => ({
       path,
-      text: archives.get(path) ?? fileText(path, bytes ?? new Uint8Array(), Text),
+      text: archives.get(path) ?? fileText(path, bytes ?? new Uint8Array()),
       from: 0,
     }));
   const inItsFile = <T extends Place>(entry: T): T => {

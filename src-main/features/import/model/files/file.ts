@@ -1,4 +1,4 @@
-import { savedText, type Decoder } from '#domain/text/file-text.ts';
+import { fileText } from '#domain/text/file-text.ts';
 import { catalogPage, faultOfPage, importCatalog } from '../formats/event-catalog/event-catalog.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { missingPart } from '../imported-design.ts';
@@ -8,12 +8,11 @@ import { binaryKind, isZip, tooLarge } from '../source/other-kinds.ts';
 import type { Surroundings } from '../source/source.ts';
 import { MAX_BYTES, type GivenFile } from './given-file.ts';
 
-/** Imports one file by its bytes: a spreadsheet, a page of an EventCatalog, or a text in any encoding. */
+/** Imports one file by its bytes: a spreadsheet, a page of an EventCatalog, or a text. */
 export async function importFile(
   { path, bytes }: GivenFile,
   name: string,
   only: string | null,
-  Text: Decoder,
   columns: ChosenColumns = {},
   around?: Surroundings,
 ): Promise<ImportResult> {
@@ -24,7 +23,7 @@ export async function importFile(
   }
   const binary = binaryKind(bytes);
   if (binary !== null) return { imported: null, fault: binary };
-  const { text, remark: guess } = savedText(path, bytes, Text);
+  const text = fileText(path, bytes);
   const page = catalogPage(path, text);
   if (page !== null && only !== null) return { imported: null, fault: missingPart(only, []) };
   if (page !== null)
@@ -32,9 +31,12 @@ export async function importFile(
   const read = importDesign(text, name, only, columns, around);
   const ofPage = /\.mdx?$/.test(path) ? faultOfPage(path, text) : null;
   if (read.imported === null) return ofPage === null ? read : { imported: null, fault: ofPage };
-  const more = [
-    ...(guess === null ? [] : [remark('encoding', null, { guess })]),
-    ...(ofPage === null ? [] : [remark('file-refused', null, { fault: ofPage })]),
-  ];
-  return { ...read, imported: { ...read.imported, remarks: [...read.imported.remarks, ...more] } };
+  if (ofPage === null) return read;
+  return {
+    ...read,
+    imported: {
+      ...read.imported,
+      remarks: [...read.imported.remarks, remark('file-refused', null, { fault: ofPage })],
+    },
+  };
 }

@@ -1,4 +1,4 @@
-import { savedText, type Decoder } from '#domain/text/file-text.ts';
+import { lossyText } from '#domain/text/file-text.ts';
 import { isDeclaredDesign } from '../formats/design/design-text.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { importDesign, isDesignText, type ImportResult } from '../index.ts';
@@ -17,14 +17,12 @@ import { MAX_FILES, type GivenFile } from './given-file.ts';
  *
  * @param name the name of the design if the files have none
  * @param only import only this account, sheet or file
- * @param Text `TextDecoder`, which is passed in because this layer is compiled without its types
  * @param columns the meanings that the user chose for the columns of tables
  */
 export async function importFiles(
   files: readonly GivenFile[],
   name: string,
   only: string | null,
-  Text: Decoder,
   columns: ChosenColumns = {},
 ): Promise<ImportResult> {
   if (files.length > MAX_FILES)
@@ -42,23 +40,23 @@ export async function importFiles(
     };
   }
   const read = await (readable.length === 1
-    ? importFile(first, name, only === first.path ? null : only, Text, columns)
-    : importFolder(readable, name, only, Text, columns));
+    ? importFile(first, name, only === first.path ? null : only, columns)
+    : importFolder(readable, name, only, columns));
   if (read.imported === null || only !== null) return read;
   return { ...read, imported: { ...read.imported, lines: [...read.imported.lines, ...skippedLines] } };
 }
 
 /** Whether the files are a single Jetlab design, which needs no import. The design can have errors. */
-function isDesignFile([first, ...others]: readonly GivenFile[], Text: Decoder): boolean {
+function isDesignFile([first, ...others]: readonly GivenFile[]): boolean {
   if (first?.bytes == null || others.length > 0 || isZip(first.bytes) || binaryKind(first.bytes) !== null) return false;
-  return isDesignText(savedText(first.path, first.bytes, Text).text);
+  return isDesignText(lossyText(first.bytes));
 }
 
 /** Whether the files are a design that opens without the account of an import, because Jetlab need not guess at it. */
-export function opensAsDesign(files: readonly GivenFile[], Text: Decoder): boolean {
+export function opensAsDesign(files: readonly GivenFile[]): boolean {
   const [first] = files;
-  if (first?.bytes == null || !isDesignFile(files, Text)) return false;
-  const { text } = savedText(first.path, first.bytes, Text);
+  if (first?.bytes == null || !isDesignFile(files)) return false;
+  const text = lossyText(first.bytes);
   if (isDeclaredDesign(new ImportSource(text, ''))) return true;
   const { imported } = importDesign(text, '');
   // The editor itself shows the errors of a design.

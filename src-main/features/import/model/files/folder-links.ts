@@ -1,4 +1,4 @@
-import { savedText, type Decoder } from '#domain/text/file-text.ts';
+import { lossyText } from '#domain/text/file-text.ts';
 import { includedPath, resolved } from '../formats/server-conf/includes.ts';
 import { readHcl } from '../formats/terraform/hcl.ts';
 import { binaryKind } from '../source/other-kinds.ts';
@@ -15,11 +15,11 @@ export class FolderLinks {
   /** The variables of Terraform that a `module` block or a `.tfvars` file sets, by the folder of their module. */
   readonly #variables = new Map<string, Set<string>>();
 
-  constructor(files: readonly GivenFile[], Text: Decoder) {
+  constructor(files: readonly GivenFile[]) {
     const texts = files.flatMap(({ path, bytes }) =>
       bytes === null || binaryKind(bytes) !== null || bytes.includes(0)
         ? []
-        : [[path, () => savedText(path, bytes, Text).text] as const],
+        : [[path, () => lossyText(bytes)] as const],
     );
     this.#texts = new Map(texts);
     const modules = texts.filter(([path]) => path.endsWith('.tf')).map(([path]) => resolved(path, '.'));

@@ -4,7 +4,7 @@ import { importFiles } from './files.ts';
 
 async function reportOf(texts: Record<string, string>): Promise<string> {
   const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: Buffer.from(text) }));
-  const { imported, fault } = await importFiles(files, 'folder', null, TextDecoder);
+  const { imported, fault } = await importFiles(files, 'folder', null);
   return fault ?? accountOf(imported).map(describeEntry).join('\n');
 }
 

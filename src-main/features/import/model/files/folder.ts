@@ -1,5 +1,5 @@
 import { isJetlabError } from '#domain/errors.ts';
-import { savedText, type Decoder } from '#domain/text/file-text.ts';
+import { lossyText } from '#domain/text/file-text.ts';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { catalogPage, importCatalog, type CatalogPage } from '../formats/event-catalog/event-catalog.ts';
@@ -23,7 +23,6 @@ export async function importFolder(
   files: readonly GivenFile[],
   name: string,
   only: string | null,
-  Text: Decoder,
   columns: ChosenColumns = {},
 ): Promise<ImportResult> {
   const lines: ReadLine[] = [];
@@ -33,9 +32,9 @@ export async function importFolder(
   const understood: ReadColumn[] = [];
   let design: Design = emptyDesign(name);
   const leftOut = (path: string, why: Reason): void => void lines.push(leftOutLine(path, why));
-  const archives = readArchives(files, Text);
+  const archives = readArchives(files);
   const included = new Map<string, IncludedText[]>();
-  const { pages, others: rest } = catalogIn(files, Text);
+  const { pages, others: rest } = catalogIn(files);
   if (pages.length > 0 && only === null) {
     const { design: own, lines: read = [], remarks: said = [], kind } = importCatalog(pages, name);
     kinds.add(kind);
@@ -48,9 +47,9 @@ export async function importFolder(
       .filter(({ is }) => is !== 'services')
       .map(({ path, fields }) => [resolved(path, String(fields['schemaPath'])), String(fields['id'])]),
   );
-  const links = new FolderLinks(rest, Text);
+  const links = new FolderLinks(rest);
   const results: { path: string; place: string; read: ImportResult }[] = [];
-  for (const { path, group } of groupsOf(withoutIncluded(rest, included, Text), archives)) {
+  for (const { path, group } of groupsOf(withoutIncluded(rest, included), archives)) {
     if (only !== null && path !== only) {
       parts.push(path);
       continue;
@@ -74,10 +73,10 @@ export async function importFolder(
     }
     let read: ImportResult;
     try {
-      read = await readGroup(group, archives, included, Text, columns, links.around(path));
+      read = await readGroup(group, archives, included, columns, links.around(path));
     } catch (error) {
       if (!isJetlabError(error, 'file-not-text')) throw error;
-      read = { imported: null, fault: 'It is no text.' };
+      read = { imported: null, fault: 'It is not UTF-8 text. Save it as UTF-8.' };
     }
     results.push({ path, place: path.endsWith('*.tf') ? group.map((file) => file.path).join(', ') : path, read });
   }
@@ -157,11 +156,13 @@ function isForOthers({ imported: one }: ImportResult, { imported: other }: Impor
  * Separates the pages of an EventCatalog from the other files. The pages refer to each other by id, so they are
  * imported together.
  */
-function catalogIn(files: readonly GivenFile[], Text: Decoder): { pages: CatalogPage[]; others: GivenFile[] } {
+function catalogIn(files: readonly GivenFile[]): { pages: CatalogPage[]; others: GivenFile[] } {
   const pages: CatalogPage[] = [];
   const others = files.filter(({ path, bytes }) => {
     if (bytes === null || !/\.mdx?$/.test(path)) return true;
-    const page = catalogPage(path, savedText(path, bytes, Text).text);
+    const text = lossyText(bytes);
+    // A page in another encoding stays among the other files, where it is refused by its name.
+    const page = text.includes('\uFFFD') ? null : catalogPage(path, text);
     if (page !== null) pages.push(page);
     return page === null;
   });

@@ -4,7 +4,7 @@ import { importFiles } from './files.ts';
 
 async function readFolder(texts: Record<string, string>) {
   const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
-  const { imported, fault } = await importFiles(files, 'folder', null, TextDecoder);
+  const { imported, fault } = await importFiles(files, 'folder', null);
   if (imported === null) throw new Error(fault);
   return { ...imported.design, account: accountOf(imported).map(describeEntry).join('\n') };
 }

@@ -7,7 +7,6 @@ export const FILE_REMARKS = {
   'skipped-link': as.leftOut('Jetlab follows no links in a folder. Import it by itself.'),
   'nothing-in-file': as.ignored('Jetlab finds nothing for a design in it.'),
   'file-refused': as.leftOut('{fault}'),
-  encoding: as.assumed('{guess}'),
   'variables-file': as.leftOut(
     'Jetlab does not read the values of variables, so the design lacks what depends on them.',
   ),

@@ -192,7 +192,7 @@ describe('Terraform', () => {
   test('leaves out a value that a .tfvars file sets', async () => {
     const texts = { 'main.tf': stream('max_age = var.age'), 'variables.tf': variable, 'terraform.tfvars': 'age = 9' };
     const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
-    const { imported } = await importFiles(files, 'module', null, TextDecoder);
+    const { imported } = await importFiles(files, 'module', null);
     const account = (imported === null ? [] : accountOf(imported)).map(describeEntry);
 
     expect(account[0]).toBe('Left out, main.tf, line 1: a detail of stream A: max_age (var.age).');

@@ -14,7 +14,7 @@ test.each([
     bytes: new TextEncoder().encode(`{"name":"S${at}","subjects":["s${at}"]}`),
   }));
 
-  const { imported } = await importFiles(files, 'folder', null, TextDecoder);
+  const { imported } = await importFiles(files, 'folder', null);
 
   expect(imported?.remarks.map(({ code }) => code)).toEqual(said);
 });
@@ -27,7 +27,7 @@ test.each([
 ])('the address %s of an EventCatalog is assumed: %s', async (address, isAssumed) => {
   const bytes = new TextEncoder().encode(`---\nid: c\nversion: 1.0.0\naddress: "${address}"\n---\n`);
 
-  const { imported } = await importFiles([{ path: 'channels/c/index.md', bytes }], 'a', null, TextDecoder);
+  const { imported } = await importFiles([{ path: 'channels/c/index.md', bytes }], 'a', null);
 
   expect(imported && accountOf(imported).some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
 });
@@ -35,7 +35,7 @@ test.each([
 test('a link of an EventCatalog without an id is named', async () => {
   const bytes = new TextEncoder().encode('---\nid: e\nversion: 1.0.0\nchannels: [{ version: 1.0.0 }]\n---\n');
 
-  const { imported } = await importFiles([{ path: 'events/e/index.md', bytes }], 'a', null, TextDecoder);
+  const { imported } = await importFiles([{ path: 'events/e/index.md', bytes }], 'a', null);
 
   expect(imported?.remarks).toContainEqual(expect.objectContaining({ line: 4, code: 'catalog-link-without-id' }));
 });
@@ -55,7 +55,7 @@ test.each([
   };
   const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
 
-  const { imported } = await importFiles(files, 'a', null, TextDecoder);
+  const { imported } = await importFiles(files, 'a', null);
 
   const gaps = imported && accountOf(imported).filter((entry) => hasGaps([entry]));
   expect(gaps?.map(({ text }) => text).join()).toMatch(said);
@@ -70,7 +70,7 @@ test.each([
     return { path: `${at}.json`, bytes: new TextEncoder().encode(JSON.stringify(page)) };
   });
 
-  const { imported } = await importFiles(files, 'folder', null, TextDecoder);
+  const { imported } = await importFiles(files, 'folder', null);
 
   expect(imported && accountOf(imported).some(({ kind }) => kind === 'assumed')).toBe(isAssumed);
 });

@@ -12,7 +12,7 @@ test('a folder names what a later file says otherwise of the same stream', async
     bytes: new TextEncoder().encode(`{ "name": "A", "subjects": ["a.>"], "max_age": "${age}" }`),
   });
   const files = [file('base.json', '1h'), file('dev.json', '1h'), file('prod.json', '30d')];
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
   expect(imported?.remarks).toMatchObject([
     { code: 'other-environment' },
     { code: 'merge-conflict', part: 'prod.json', about: { name: 'A', fields: ['max_age'] } },
@@ -26,7 +26,7 @@ test('a folder names its hidden entries and its links', async () => {
     { path: '.nats', bytes: null, skipped: 'hidden' },
     { path: 'b.json', bytes: null, skipped: 'link' },
   ] as const;
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
   expect(imported?.lines.filter(({ is }) => is === 'left out').map(({ found }) => found)).toEqual(['.nats', 'b.json']);
 });
 

@@ -5,7 +5,7 @@ import { accountOf, describeEntry } from './account.ts';
 
 async function folder(texts: Record<string, string>) {
   const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
-  const { imported, fault } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported, fault } = await importFiles(files, 'shop', null);
   const entries = imported === null ? [] : accountOf(imported).filter(({ kind }) => kind !== 'taken');
   return { design: imported?.design, said: fault ?? entries.map(describeEntry).join('\n') };
 }

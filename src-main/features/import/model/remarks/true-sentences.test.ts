@@ -58,7 +58,7 @@ test('a message of an EventCatalog is on the channel that a service sends it to,
     bytes: new TextEncoder().encode(`---\nversion: 1.0.0\n${head}\n---\n`),
   }));
 
-  const { imported } = await importFiles(files, 'catalog', null, TextDecoder);
+  const { imported } = await importFiles(files, 'catalog', null);
 
   expect(imported?.design).toMatchObject({
     subjects: [{ subject: 'orders.{env}', purpose: 'Money came', publishers: ['shop'], subscribers: ['mail'] }],
@@ -142,7 +142,7 @@ test('a page and a folder keep a wildcard that covers other subjects', async () 
   const [script, table] = ['nats stream add A --subjects a', '| Subject |\n|---|\n| chat.> |\n| chat.all |\n'];
   const page = `${table}\n\`\`\`sh\n${script}\n\`\`\`\n`;
 
-  const { imported } = await importFiles(filesOf({ 'a.sh': script, 'b.md': table }), 'shop', null, TextDecoder);
+  const { imported } = await importFiles(filesOf({ 'a.sh': script, 'b.md': table }), 'shop', null);
 
   expect(imported?.design.subjects).toContainEqual({ subject: 'chat.>' });
   expect(read(page).design.subjects).toContainEqual({ subject: 'chat.>' });
@@ -152,7 +152,7 @@ test('a page and a folder keep a wildcard that covers other subjects', async () 
 test('a folder names the file and the line of a stream that an earlier file has otherwise', async () => {
   const files = filesOf({ 'a.sh': 'nats stream add A --subjects a', 'b.sh': '\nnats stream add A --subjects b' });
 
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
 
   expect(imported && accountOf(imported)).toContainEqual({
     kind: 'left out',

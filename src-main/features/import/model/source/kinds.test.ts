@@ -176,7 +176,7 @@ test.each([
     { path: 'ORDERS/stream.tar.s2', bytes: null },
   ];
 
-  const { imported } = await importFiles(files, 'ORDERS', null, TextDecoder);
+  const { imported } = await importFiles(files, 'ORDERS', null);
 
   expect(imported?.design.streams).toMatchObject([{ name: 'ORDERS' }]);
   expect(notesOf(imported ?? { remarks: [] }).join(' ')).toContain('The backup counts 2 consumers of ORDERS');
@@ -200,7 +200,6 @@ test('takes the consumers of a backup from its archive, unless that is damaged',
       ],
       'ORDERS',
       null,
-      TextDecoder,
     );
 
   const { imported } = await read(archive);
@@ -345,7 +344,7 @@ test('keeps the wildcard of a permission beside the subjects of another file', a
     'b.csv': 'Topic,Owner\nshop.paid,till\n',
   }).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
 
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
 
   expect(imported?.design.subjects.map((subject) => subject.subject)).toEqual(['shop.>', 'shop.paid', 'test.>']);
   expect(imported?.lines).toContainEqual(expect.objectContaining({ found: 'shop.>', is: 'subject' }));

@@ -29,12 +29,7 @@ test.each([
   'SQLite,Subject\n1,a.b',
   '| Name | Subject | Messages |\n|---|---|---|\n| x | a.b | 1 |',
 ])('%j is not mistaken for another kind of file', async (text) => {
-  const { imported } = await importFiles(
-    [{ path: 'a', bytes: new TextEncoder().encode(text) }],
-    'a',
-    null,
-    TextDecoder,
-  );
+  const { imported } = await importFiles([{ path: 'a', bytes: new TextEncoder().encode(text) }], 'a', null);
 
   expect(imported?.design.subjects).toEqual([{ subject: 'a.b' }]);
 });

@@ -293,7 +293,7 @@ const SAMPLES: Record<string, Sample> = {
 async function imported(sample: Sample, text: string) {
   const texts = sample.files?.(text) ?? { file: text };
   const files = Object.entries(texts).map(([path, own]) => ({ path, bytes: new TextEncoder().encode(own) }));
-  const { imported: read } = await importFiles(files, 'file', null, TextDecoder);
+  const { imported: read } = await importFiles(files, 'file', null);
   return (
     read && { design: JSON.stringify(read.design), remarks: accountOf(read).filter(({ kind }) => kind !== 'taken') }
   );

@@ -91,7 +91,7 @@ export function readProto(
       root.addJSON(common.nested);
       return;
     }
-    const read = protobuf.parse(fileText(file, bytes, TextDecoder), root, { keepCase: true });
+    const read = protobuf.parse(fileText(file, bytes), root, { keepCase: true });
     const { imports = [], weakImports = [] } = read;
     // Collect the type names only from the first file, before its imports are added.
     if (seen.size === 1) visit(root, (member) => member instanceof protobuf.Type && types.push(nameOf(member)));

@@ -170,7 +170,7 @@ function withReferred(first: string, bytesAt: (path: string) => Buffer) {
   for (const uri of files.keys()) {
     if (files.size > MAX_FILES) throw new Error(`it refers to more than ${MAX_FILES} files`);
     const path = fileURLToPath(uri);
-    const parsed = parseYaml(fileText(path, bytesAt(path), TextDecoder), { merge: true });
+    const parsed = parseYaml(fileText(path, bytesAt(path)), { merge: true });
     const [mistake] = parsed.errors;
     if (mistake) throw new Error(mistake.message.split('\n')[0]?.replace(/:$/, ''));
     visit(parsed, {

@@ -104,10 +104,9 @@ function consumerIn({ name, payload }: ArchiveRecord): ArchivedConsumer[] {
 
 async function inTar(archive: S2Reader): Promise<Omit<ArchivedConsumer, 'state'>[]> {
   const consumers: Omit<ArchivedConsumer, 'state'>[] = [];
-  const decoder = new TextDecoder();
   // Tar stores a long file name in a PAX entry before the file's own entry. Keep it in `pax`, and parse both together.
   for (let pax: Buffer[] = []; ;) {
-    const [entry] = [...tarEntries(Buffer.concat([...pax, await archive.peek(TAR_BLOCK)]), decoder)].slice(pax.length);
+    const [entry] = [...tarEntries(Buffer.concat([...pax, await archive.peek(TAR_BLOCK)]))].slice(pax.length);
     if (entry === undefined) return consumers;
     if (entry.size === null) throw new RangeError('an entry of the archive is damaged');
     const length = TAR_BLOCK * (1 + Math.ceil(entry.size / TAR_BLOCK));

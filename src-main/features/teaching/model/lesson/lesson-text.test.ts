@@ -23,6 +23,22 @@ test.each(['<b>x</b>', '[link](javascript:alert(1))', '**open', '`open', '{{Not 
   },
 );
 
+test('wildcards and underscores are no emphasis, and a table has its cells', () => {
+  const written = 'orders.*.eu.* and __all__ or _INBOX.a_ > b';
+  const [paragraph, table] = parseLessonText(`${written}\n\n| a | b |\n|---|---|\n| `.concat('`c` | {{d}} |'));
+
+  expect(
+    paragraph?.kind === 'paragraph' && paragraph.parts.map((part) => part.kind === 'text' && part.text).join(''),
+  ).toBe(written);
+  expect(table).toEqual({
+    kind: 'table',
+    rows: [
+      [[text('a')], [text('b')]],
+      [[{ kind: 'code', text: 'c' }], [{ kind: 'value', name: 'd' }]],
+    ],
+  });
+});
+
 function text(words: string) {
   return { kind: 'text', text: words };
 }

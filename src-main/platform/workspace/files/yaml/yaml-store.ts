@@ -103,7 +103,7 @@ export class YamlStore<T, Shipped extends string> {
 
   /** @throws JetlabError `unknown`, `file-too-large`, `file-not-text` */
   read(name: string, from: Shipped | 'workspace'): string {
-    return fileText(name, readLimited(this.#pathOf(name, from), SMALL_FILE), TextDecoder);
+    return fileText(name, readLimited(this.#pathOf(name, from), SMALL_FILE));
   }
 
   /** Saves a file in the workspace, even if its text is not valid. */

@@ -1,5 +1,5 @@
 import { tarEntries } from '#domain/bytes/tar.ts';
-import type { Decoder } from '#domain/text/file-text.ts';
+import { lossyText } from '#domain/text/file-text.ts';
 import { unpackS2, varintAt } from './s2.ts';
 
 /** The magic string at the start of archives from newer servers. */
@@ -14,15 +14,14 @@ interface Entry {
  * Reads the consumers from a backup's stream.tar.s2, as a second YAML document to append to its backup.json. `null` if
  * the archive cannot be read.
  */
-export function archivedConsumers(bytes: Uint8Array, Text: Decoder): string | null {
-  const text = new Text('utf-8', { fatal: false });
+export function archivedConsumers(bytes: Uint8Array): string | null {
   try {
     const archive = unpackS2(bytes);
-    const isRecords = text.decode(archive.subarray(0, RECORDS.length)) === RECORDS;
+    const isRecords = lossyText(archive.subarray(0, RECORDS.length)) === RECORDS;
     const consumers: unknown[] = [];
-    for (const { name, bytes: file } of isRecords ? records(archive, text) : tarFiles(archive, text)) {
+    for (const { name, bytes: file } of isRecords ? records(archive) : tarFiles(archive)) {
       if (!/^(?:consumers\/[^/]+|obs\/[^/]+\/meta\.inf)$/.test(name)) continue;
-      const { Created: _created, Name: _name, ...consumer } = JSON.parse(text.decode(file)) as Record<string, unknown>;
+      const { Created: _created, Name: _name, ...consumer } = JSON.parse(lossyText(file)) as Record<string, unknown>;
       consumers.push(consumer);
     }
     return `---\n${JSON.stringify(consumers, null, 2)}`;
@@ -31,13 +30,11 @@ export function archivedConsumers(bytes: Uint8Array, Text: Decoder): string | nu
   }
 }
 
-type Text = InstanceType<Decoder>;
-
 /**
  * Reads the records of a `NATSARC1` archive, up to the first message. Each record starts with five varints (name
  * length, time, sequence, header length, data length), followed by the name, headers and data.
  */
-function* records(archive: Uint8Array, text: Text): Generator<Entry> {
+function* records(archive: Uint8Array): Generator<Entry> {
   for (let at = RECORDS.length; at < archive.length;) {
     const heads: number[] = [];
     while (heads.length < 5) {
@@ -49,11 +46,11 @@ function* records(archive: Uint8Array, text: Text): Generator<Entry> {
     // Stop at the first message, or at the end of the archive.
     if (name === 0 || sequence > 0) return;
     const from = at + name + headers;
-    yield { name: text.decode(archive.subarray(at, at + name)), bytes: archive.subarray(from, from + data) };
+    yield { name: lossyText(archive.subarray(at, at + name)), bytes: archive.subarray(from, from + data) };
     at = from + data;
   }
 }
 
-function* tarFiles(archive: Uint8Array, text: Text): Generator<Entry> {
-  for (const entry of tarEntries(archive, text)) if (entry.size !== null && entry.type !== 'x') yield entry;
+function* tarFiles(archive: Uint8Array): Generator<Entry> {
+  for (const entry of tarEntries(archive)) if (entry.size !== null && entry.type !== 'x') yield entry;
 }

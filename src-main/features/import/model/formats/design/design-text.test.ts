@@ -3,7 +3,7 @@ import { opensAsDesign } from '../../files/files.ts';
 import { gapsOf } from '../../testing/read-import.ts';
 
 const stream = (field: string): string => `streams:\n- name: A\n  subjects: [a]\n  ${field}\n`;
-const opens = (text: string) => opensAsDesign([{ path: 'a.yaml', bytes: new TextEncoder().encode(text) }], TextDecoder);
+const opens = (text: string) => opensAsDesign([{ path: 'a.yaml', bytes: new TextEncoder().encode(text) }]);
 
 test.each([
   ['max_msgs: 100.000', '100.000'],
@@ -37,7 +37,7 @@ test('a file with only a mirror is read', () => {
 test('a registry with a version and its own form of subjects does not open as a design', () => {
   const bytes = Buffer.from('version: 1\nsubjects:\n  - pattern: orders.*\n    owner: shop\n');
 
-  expect(opensAsDesign([{ path: 'registry.yaml', bytes }], TextDecoder)).toBe(false);
+  expect(opensAsDesign([{ path: 'registry.yaml', bytes }])).toBe(false);
 });
 
 const gapsInEnvironment = (values: string): string =>

@@ -74,7 +74,7 @@ test('opens an EventCatalog: channels, messages, and the services that use them'
     'services/Shop/commands/Refund/index.mdx': page('id: refund\nversion: 1.0.0'),
   }).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
 
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
 
   expect(imported?.design.subjects).toEqual([
     {

@@ -9,7 +9,7 @@ test('reads the accounts in the values of a Helm chart, and names the rest', asy
   const text =
     'config:\n  jetstream: { enabled: true }\n  merge:\n    accounts:\n      SHOP:\n        users: [{ user: till, permissions: { publish: orders.> } }]\nnatsBox: { enabled: true }\n';
 
-  const { imported } = await importFiles(given({ 'values.yaml': text }), 'values', null, TextDecoder);
+  const { imported } = await importFiles(given({ 'values.yaml': text }), 'values', null);
 
   expect(imported?.design.roles).toEqual([{ name: 'till', publish: { allow: ['orders.>'] } }]);
   expect(notesOf(imported ?? { remarks: [] })).toEqual(['Jetlab left out these fields: config.jetstream, natsBox.']);
@@ -22,7 +22,7 @@ test('reads a configuration of nats-server with the files that it includes', asy
     'server.conf': 'port: 4222\nORDERS: ["orders.>"]\ninclude ./conf/accounts.conf\nhttp: 8222\n',
   });
 
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
 
   expect(imported?.design.roles).toEqual([
     { name: 'till', publish: { allow: ['orders.>'] }, subscribe: { deny: ['>'] } },
@@ -43,7 +43,7 @@ test('names a Terraform override file, and invents no stream for it', async () =
   const stream = (lines: string) => `resource "jetstream_stream" "a" {\n${lines}\n}\n`;
   const files = given({ 'main.tf': stream('name = "ORDERS"'), 'override.tf': stream('replicas = 3') });
 
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
 
   expect(imported?.design.streams).toMatchObject([{ name: 'ORDERS' }]);
   expect(imported?.lines).toContainEqual(expect.objectContaining({ part: 'override.tf', is: 'left out' }));
@@ -63,7 +63,7 @@ test.each<[string, Record<string, string>]>([
   ['authorization { include users.json }', { 'users.json': `{ ${USERS} }` }],
   ['authorization { users: [{ include a.conf }] }', { 'a.conf': 'user: a\npermissions { publish: "a.>" }' }],
 ])('follows the include of %j', async (conf, others) => {
-  const { imported } = await importFiles(given({ 'nats.conf': conf, ...others }), 'shop', null, TextDecoder);
+  const { imported } = await importFiles(given({ 'nats.conf': conf, ...others }), 'shop', null);
 
   expect(imported?.design.roles).toMatchObject([ROLE]);
   expect(imported?.lines.filter(({ is }) => is === 'left out')).toEqual([]);
@@ -72,7 +72,7 @@ test.each<[string, Record<string, string>]>([
 test('keeps the lines of both files around an include inside a line', async () => {
   const conf = 'port: 4222\naccounts { A { include users.conf }, B { users: [{ user: b }] } }';
 
-  const { imported } = await importFiles(given({ 'nats.conf': conf, 'users.conf': USERS }), 'shop', null, TextDecoder);
+  const { imported } = await importFiles(given({ 'nats.conf': conf, 'users.conf': USERS }), 'shop', null);
 
   expect(imported?.lines.filter(({ is }) => is === 'role')).toMatchObject([
     { became: 'a', part: 'users.conf', line: 2 },
@@ -85,7 +85,7 @@ test.each(['# include users.conf', 'note: "\ninclude users.conf\n"', 'include ..
   async (line) => {
     const files = given({ 'nats.conf': `mappings { a: b }\nauthorization {\n${line}\n}`, 'users.conf': USERS });
 
-    const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+    const { imported } = await importFiles(files, 'shop', null);
 
     expect(imported?.design.roles).toEqual([]);
   },
@@ -98,7 +98,7 @@ test('an included file can use the variables of a file that it includes itself',
     'perms.conf': 'P: { publish: "a.>" }\n',
   });
 
-  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  const { imported } = await importFiles(files, 'shop', null);
 
   expect(imported?.design.roles).toEqual([{ name: 'u', publish: { allow: ['a.>'] } }]);
   expect(notesOf(imported ?? { remarks: [] }).join()).not.toContain('does not start');

@@ -1,6 +1,6 @@
 import { isJetlabError } from '#domain/errors.ts';
 import { parseConf, type ConfNode } from '#domain/server-config/parse-conf.ts';
-import { fileText, type Decoder } from '#domain/text/file-text.ts';
+import { fileText } from '#domain/text/file-text.ts';
 import type { GivenFile } from '../../files/given-file.ts';
 import { remark, type Remark } from '../../remarks/remark.ts';
 import { includedName } from './conf-reader.ts';
@@ -29,16 +29,12 @@ const MAX_LEVELS = 10;
  *
  * @param included an output: for each configuration with includes, its path is mapped to its parts in reading order
  */
-export function withoutIncluded(
-  files: readonly GivenFile[],
-  included: Map<string, IncludedText[]>,
-  Text: Decoder,
-): GivenFile[] {
+export function withoutIncluded(files: readonly GivenFile[], included: Map<string, IncludedText[]>): GivenFile[] {
   const contents = new Map(files.map(({ path, bytes }) => [path, bytes]));
   const textOf = (path: string): string | null => {
     const bytes = contents.get(path) ?? null;
     try {
-      return bytes === null ? null : fileText(path, bytes, Text).replaceAll(/\r\n?/g, '\n');
+      return bytes === null ? null : fileText(path, bytes).replaceAll(/\r\n?/g, '\n');
     } catch (error) {
       if (!isJetlabError(error, 'file-not-text')) throw error;
       return null;

@@ -66,7 +66,7 @@ test('the name of the only account is named as left out where the design has ano
     bytes: new TextEncoder().encode(text),
   }));
 
-  const { imported } = await importFiles(files, 'nats', null, TextDecoder);
+  const { imported } = await importFiles(files, 'nats', null);
 
   expect(imported?.remarks).toContainEqual(
     expect.objectContaining({ code: 'account-name', about: { account: 'APP' } }),

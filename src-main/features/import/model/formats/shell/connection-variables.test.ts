@@ -45,7 +45,7 @@ test.each([
 ])('two files of a folder: %s, %s', async (one, other, differ) => {
   const files = [one, other].map((text, at) => ({ path: `${at}.txt`, bytes: Buffer.from(text) }));
 
-  const { imported } = await importFiles(files, 'x', null, TextDecoder);
+  const { imported } = await importFiles(files, 'x', null);
 
   expect(imported?.remarks.some(({ code }) => code === 'other-connection')).toBe(differ);
 });

@@ -10,6 +10,8 @@ const BREAK = 0xff;
  * Writes a CBOR payload (RFC 8949) to `out` in diagnostic notation (section 8). Values are written as they are read,
  * without becoming JavaScript values, so integers keep all their bits. Throws `Malformed` for invalid data, including
  * trailing bytes.
+ *
+ * cborg does not fit: it refuses texts of indefinite length and simple values, which are valid CBOR.
  */
 export function writeCbor(bytes: Uint8Array, out: ValueSink): void {
   const reader = new ByteReader(bytes);

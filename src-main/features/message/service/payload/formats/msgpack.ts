@@ -9,6 +9,9 @@ const MAX_LEVELS = 128;
  * Writes a MessagePack payload (msgpack/spec.md) to `out` as text. Values are written as they are read, without
  * becoming JavaScript values, so no key can change a prototype, and integers keep all 64 bits. Throws `Malformed` for
  * invalid data, including trailing bytes.
+ *
+ * `@msgpack/msgpack` does not fit: it shows invalid UTF-8 as other letters, sorts numeric keys, drops a repeated key,
+ * and refuses `__proto__`.
  */
 export function writeMsgpack(bytes: Uint8Array, out: ValueSink): void {
   const reader = new ByteReader(bytes);
