@@ -46,7 +46,12 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
 
   {
     files: ['src-renderer/ui/**'],
-    may: [REACT, 'npm:{d3-shape,diff,@codemirror/*,@lezer/*}', 'broker/domain/**', 'src-renderer/styles/**'],
+    may: [
+      REACT,
+      'npm:{d3-shape,diff,lucide-react,@codemirror/*,@lezer/*}',
+      'broker/domain/**',
+      'src-renderer/styles/**',
+    ],
   },
   { files: ['src-renderer/{host,state,actions}/**'], may: WINDOW },
   {

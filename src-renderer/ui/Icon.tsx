@@ -1,6 +1,6 @@
 import { cx } from './cx.ts';
-import { iconShapes, type IconName } from './icon-shapes.tsx';
 import styles from './Icon.module.css';
+import { ICONS, type IconName } from './icons.tsx';
 
 export type { IconName };
 
@@ -14,18 +14,16 @@ interface IconProps {
   className?: string | undefined;
 }
 
-/** Draws an icon from `iconShapes` in the current text colour, with a 1.5 px stroke at every size. */
+/** Draws an icon in the current text colour, with a 1.5 px stroke at every size. */
 export function Icon({ name, size = 16, label, className }: IconProps) {
+  const Shape = ICONS[name];
   return (
-    <svg
-      viewBox="0 0 16 16"
+    <Shape
       width={size}
       height={size}
       className={cx(styles.icon, name === 'waiting-arc' && styles.turning, className)}
       {...(label ? { role: 'img', 'aria-label': label } : { 'aria-hidden': true })}
       focusable="false"
-    >
-      {iconShapes[name]}
-    </svg>
+    />
   );
 }

@@ -1,5 +1,5 @@
 import { Emitter } from '#domain/emitter.ts';
-import type { IconName } from './icon-shapes.tsx';
+import type { IconName } from './icons.tsx';
 
 export interface ToastValue {
   id: number;
