@@ -259,8 +259,8 @@ test('one state has one severity for the consumer, its stream, the audit and the
   const listed = await json<{ stream: string; trouble: { severity: string } }[]>('consumers');
 
   for (const [stream, consumer, codes] of [
-    ['FULL', 'holder', ['OPT_SYS_003', 'consumer.full', 'stream.consumer-stalled']],
-    ['GONE', 'w', ['JETLAB_CONSUMER_GIVEN_UP', 'consumer.gave-up', 'stream.given-up']],
+    ['FULL', 'holder', ['OPT_SYS_003', 'consumer.full', 'consumer.full']],
+    ['GONE', 'w', ['JETLAB_CONSUMER_GIVEN_UP', 'consumer.gave-up', 'consumer.gave-up']],
   ] as const) {
     const about = { kind: 'consumer', stream, consumer };
     const findings = [

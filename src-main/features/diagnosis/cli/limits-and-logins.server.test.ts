@@ -277,7 +277,7 @@ test('a consumer that came after a rollup, or starts at a message that was gone 
 
   expect(await whyAs('app', 'STATE/w')).toMatchObject({ code: 0 });
   const { findings } = await why('STATE');
-  expect(findings.map(({ code }) => code)).not.toContain('stream.unread');
+  expect(findings).not.toContainEqual(expect.objectContaining({ code: 'consumer.missed', severity: 'warning' }));
 });
 
 test('a publish and a message are not checked without STREAM.INFO, and say so', async () => {

@@ -3,12 +3,10 @@ import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { isMappedAway } from '#domain/subject/transform/mapping.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { OF_COPY, type ConsumerDetail } from '#features/stream/model/consumer.ts';
-import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { streamWithAnyOf } from '#features/stream/service/stream-names.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import type { ConsumerCase } from '../model/consumer/case.ts';
+import { streamFacts } from '../model/consumer/from-counters.ts';
 import { namesOfCopying } from '../model/copied-by.ts';
-import { timeOf } from '../model/format.ts';
 import { readBackground } from './background.ts';
 import { cutClients, listenersOn } from './clients.ts';
 import { copyFacts } from './copy-facts.ts';
@@ -67,7 +65,11 @@ export async function readSurroundings(options: SourcesOfConsumer, own: Consumer
   const concerns = [`.${key.stream}.${key.consumer}`, '_INBOX', ...(subject === '' ? [] : [subject])];
   return {
     of: {
-      ...factsOf(detail, replicasOf(target, info), storedSubjects(detail.config, origins)),
+      ...streamFacts(detail.config, detail.state, storedSubjects(detail.config, origins)),
+      replicas: replicasOf(target, info),
+      isLeaderless: detail.cluster.leader === null,
+      mirror: detail.mirror,
+      sources: detail.sources,
       mappedAway: isPlain(detail.config, origins)
         ? filters.filter((filter) => isMappedAway(filter, options.extras?.present.mappings ?? []))
         : [],
@@ -113,26 +115,6 @@ function isPlain(config: StreamConfig, origins: ReadonlyMap<string, StreamConfig
     Boolean(config.subject_transform) ||
     (config.sources ?? []).some(({ subject_transforms }) => subject_transforms?.length);
   return from.every(({ name }) => origins.has(name)) && ![config, ...origins.values()].some(isRenamed);
-}
-
-function factsOf(
-  { config, state, cluster, mirror, sources }: StreamDetail,
-  replicas: ConsumerCase['replicas'],
-  stored: string[] | null,
-) {
-  return {
-    subjects: stored ?? config.subjects ?? [],
-    isOpen: stored === null,
-    retention: config.retention ?? 'limits',
-    messages: state.messages,
-    first_seq: state.first_seq,
-    last_seq: state.last_seq,
-    lastAt: timeOf(state.last_ts),
-    replicas,
-    isLeaderless: cluster.leader === null,
-    mirror,
-    sources,
-  };
 }
 
 function othersOf(own: string, listed: ListedConsumer[] | null, copies: readonly string[]) {

@@ -43,7 +43,7 @@ test('a stream: sealed, without interest, held by consumers, quiet', async () =>
   expect((await why({ kind: 'stream', stream: 'SEALED' })).codes[0]).toBe('stream.sealed');
   expect((await why({ kind: 'stream', stream: 'INTEREST' })).codes[0]).toBe('stream.no-interest');
   expect(await why({ kind: 'stream', stream: 'QUEUE' })).toMatchObject({
-    codes: ['stream.consumer-stalled', 'stream.held'],
+    codes: ['consumer.nobody-pulls', 'stream.held'],
     text: 'No client asks QUEUE/worker for messages. QUEUE has 3 messages that wait for an ack of worker.',
   });
   expect(await why({ kind: 'stream', stream: 'EMPTY' })).toMatchObject({
@@ -70,7 +70,7 @@ test('a work queue names the subjects that no consumer takes, and is fine while 
 
   expect(findings).toMatchObject([
     { severity: 'warning', cause: 'JOBS is a work queue, and no consumer takes the 1 message on JOBS.2.' },
-    { severity: 'info', code: 'stream.consumer-idle' },
+    { severity: 'info', code: 'consumer.nobody-pulls' },
     { severity: 'info', cause: 'JOBS has 1 message that waits for an ack of worker.' },
   ]);
   expect(findings[0]?.ways[0]?.command).toBe('jetlab consumer add JOBS JOBS_2 --filter-subject JOBS.2');

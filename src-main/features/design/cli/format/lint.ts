@@ -11,7 +11,6 @@ export function lintData(parsed: Read, violations: readonly Violation[]): object
   return {
     name: parsed.design.name,
     problems: parsed.problems,
-    // Scripts read the violations from the field `findings`, so it must keep this name.
     findings: violations.map(({ fixes, ...violation }) => ({
       ...violation,
       ...positionOf(parsed, violation),

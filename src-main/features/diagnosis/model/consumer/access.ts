@@ -4,15 +4,13 @@ import { expiryBy, reachesMaxAge } from '../expiry.ts';
 import { action, advice, ago, command, moment, timeOf } from '../format.ts';
 import { isAsked, isPush, lastDelivery, nameOf, owed, type ConsumerCase } from './case.ts';
 import { figures, outstanding } from './facts.ts';
-import { asStandstill, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 
 /* The rules in this file find deliveries that are blocked by a pause or a permission. */
 
 export const paused: ConsumerRule = {
   code: 'consumer.paused',
   needs: 'counters',
-  inStream: (finding, context) =>
-    finding.severity === 'info' ? asStandstill(finding, context) : 'stream.pause-outlasts',
   inList: () => ({ rank: 4, text: 'Paused' }),
   role: 'intended',
   judge(context) {
@@ -56,7 +54,6 @@ function denialOf(context: ConsumerCase): Denial | undefined {
 
 export const denied: ConsumerRule = {
   code: 'consumer.denied',
-  inStream: asStandstill,
   isFor: (context) => owed(context) > 0,
   judge(context) {
     if (context.denied === null)

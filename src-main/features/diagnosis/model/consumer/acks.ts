@@ -23,7 +23,7 @@ import { describeHanging, describeProgress, holders, inspectBlocking, redelivers
 import { describeLastDelivered, lastDelivered, untilMaxDeliver } from './last-delivery.ts';
 import { isSoonerThanWait, redeliveryWait, untilWhen } from './redelivery-time.ts';
 import { endWithTerm, moreTime } from './remedies.ts';
-import { asRepeats, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 import { explained } from './why-repeats.ts';
 
 const hasBackoff = ({ config }: ConsumerCase): boolean => (config.backoff ?? []).length > 0;
@@ -59,7 +59,7 @@ export const poison: ConsumerRule = {
   area: 'acks',
   replaces: ['consumer.late-acks', 'consumer.repeats'],
   needs: 'counters',
-  inStream: asRepeats,
+  concernsStream: () => true,
   inList: redelivers,
   isFor: ({ config }) => config.ack_policy !== 'none',
   judge(context) {
@@ -146,7 +146,7 @@ export const lateAcks: ConsumerRule = {
   area: 'acks',
   replaces: ['consumer.repeats'],
   needs: 'counters',
-  inStream: asRepeats,
+  concernsStream: () => true,
   inList: redelivers,
   role: 'aside',
   isFor: ({ config }) => config.ack_policy !== 'none',
@@ -185,7 +185,7 @@ export const backoff: ConsumerRule = {
   area: 'acks',
   replaces: ['consumer.repeats'],
   needs: 'counters',
-  inStream: asRepeats,
+  concernsStream: () => true,
   inList: redelivers,
   isFor: (context) => (context.config.backoff ?? []).length > 0 && standsStill(context) && !isAcking(context),
   judge(context) {
@@ -209,7 +209,7 @@ export const waitsForAcks: ConsumerRule = {
   code: 'consumer.waits-for-acks',
   area: 'acks',
   needs: 'counters',
-  inStream: (_, { second }) => (second.num_pending > 0 ? 'stream.consumer-idle' : 'stream.consumer-holds'),
+  concernsStream: () => true,
   isFor(context) {
     const { num_pending: pending, num_ack_pending: held } = context.second;
     return (

@@ -28,15 +28,12 @@ const BATCH_MS = 60_000;
 export const busy: ConsumerRule = {
   code: 'consumer.behind',
   needs: 'counters',
-  inStream({ severity }, context) {
+  concernsStream({ severity }, context) {
     const { first, second } = context;
-    if (severity !== 'info') return 'stream.falls-behind';
-    if (first.num_pending > 0 && second.num_pending > first.num_pending) return 'stream.backlog-grows';
-    if (second.num_pending > 0 && lateMsOf(context) > LASTING_MS) return 'stream.backlog-stays';
+    if (severity !== 'info' || (first.num_pending > 0 && second.num_pending > first.num_pending)) return true;
+    if (second.num_pending > 0 && lateMsOf(context) > LASTING_MS) return true;
     const hasFloorStayed = second.ack_floor.stream_seq < first.delivered.stream_seq;
-    return first.num_ack_pending > 0 && second.num_ack_pending >= first.num_ack_pending && hasFloorStayed
-      ? 'stream.consumer-holds'
-      : null;
+    return first.num_ack_pending > 0 && second.num_ack_pending >= first.num_ack_pending && hasFloorStayed;
   },
   judge(context) {
     if (isSingle(context)) return backlogOf(context);

@@ -27,6 +27,7 @@ import { WATCH_MS } from '../watch-time.ts';
 /**
  * The facts about one consumer that the diagnosis rules judge. `first` and `second` are two samples of the consumer's
  * counters, taken a moment apart, because many counters indicate a problem only if they do not change.
+ * Any optional field can be missing in a case file from an older version.
  */
 export const ConsumerCase = z.object({
   kind: z.literal('consumer'),
@@ -51,15 +52,9 @@ export const ConsumerCase = z.object({
      * streams that it mirrors or sources.
      */
     subjects: z.array(z.string()),
-    /**
-     * Whether the stream also copies from streams that Jetlab does not know, so that `subjects` may be incomplete.
-     * Missing in case files from older versions.
-     */
+    /** Whether the stream also copies from streams that Jetlab does not know, so that `subjects` may be incomplete. */
     isOpen: z.boolean().optional(),
-    /**
-     * The consumer's filters that get no messages, because an account mapping redirects their subjects. Missing in case
-     * files from older versions.
-     */
+    /** The consumer's filters that get no messages, because an account mapping redirects their subjects. */
     mappedAway: z.array(z.string()).optional(),
     /** The filters outside the stream's subjects that no other stream takes either, if Jetlab has asked. */
     untaken: z.array(z.string()).optional(),
@@ -74,29 +69,20 @@ export const ConsumerCase = z.object({
     isLeaderless: z.boolean().optional(),
     mirror: StreamCopy.nullable(),
     sources: z.array(StreamCopy),
-    /**
-     * The state of each origin that the stream mirrors or sources, and how far the stream has copied it. Missing in
-     * case files from older versions.
-     */
+    /** The state of each origin that the stream mirrors or sources, and how far the stream has copied it. */
     copies: z.array(CopyFacts).optional(),
   }),
   /** Whether a stored message matches the consumer's filter; `null` if not checked. */
   isMatched: z.boolean().nullable(),
-  /** How many stored messages match the filter; `null` if not counted. Missing in case files from older versions. */
+  /** How many stored messages match the filter; `null` if not counted. */
   matching: z.number().nullable().optional(),
   /** The newest stored message that matches the filter; `null` if there is none, or it was not looked up. */
   newest: z.object({ seq: z.number(), at: z.number().nullable() }).nullable(),
   /** The message that would be delivered next, its size and when it was stored; `null` if not looked up. */
   next: z.object({ seq: z.number(), size: z.number(), at: z.number().nullable().optional() }).nullable(),
-  /**
-   * The oldest message without an ack; `null` if there is none, or if it is unknown. Missing in case files from older
-   * versions.
-   */
+  /** The oldest message without an ack; `null` if there is none, or if it is unknown. */
   oldest: z.object({ seq: z.number(), subject: z.string(), at: z.number().optional() }).nullable().optional(),
-  /**
-   * The unacked messages from the consumer's state file; `null` if Jetlab cannot read it. Missing in case files from
-   * older versions.
-   */
+  /** The unacked messages from the consumer's state file; `null` if Jetlab cannot read it. */
   held: z.array(HeldMessage).nullable().optional(),
   /**
    * Whether a message is available although the counters show none; `null` if that is unknown. Only case files from
@@ -109,7 +95,7 @@ export const ConsumerCase = z.object({
   nearest: z.array(z.string()),
   /**
    * With several filters, or on a work queue: the filters that match no stored message, each with the subjects that
-   * differ from it by a typo; `null` if they could not be read. Missing in case files from older versions.
+   * differ from it by a typo; `null` if they could not be read.
    */
   idleFilters: z
     .array(z.object({ filter: z.string(), nearest: z.array(z.string()) }))
@@ -128,10 +114,7 @@ export const ConsumerCase = z.object({
    * the consumer's state file; missing if there are none, or that file was not read.
    */
   givenUpSeqs: z.array(z.number()).optional(),
-  /**
-   * Messages that the stream deleted because this consumer was changed, newest first. Missing in case files from older
-   * versions.
-   */
+  /** Messages that the stream deleted because this consumer was changed, newest first. */
   lost: z.array(KeptLoss).optional(),
   /** The clients on the consumer's deliver subject; `null` if Jetlab cannot see the connections of the servers. */
   listeners: z.array(Listener).nullable(),
@@ -143,7 +126,7 @@ export const ConsumerCase = z.object({
   pulls: z.array(Pull).nullable(),
   /** Set if Jetlab reaches JetStream through a domain or an API prefix, on a server outside that domain. */
   isBehindPrefix: z.literal(true).optional(),
-  /** The time from the first request in `pulls` to the second sample. Missing in case files from older versions. */
+  /** The time from the first request in `pulls` to the second sample. */
   askedForMs: z.number().optional(),
   /** Messages that clients nakked between the two samples. */
   naks: z.array(z.object({ seq: z.number(), deliveries: z.number() })),
@@ -151,10 +134,7 @@ export const ConsumerCase = z.object({
   areNaksDenied: z.literal(true).optional(),
   /** Set if messages lack an ack, and the login that read these facts may not ack them. */
   areAcksDenied: z.literal(true).optional(),
-  /**
-   * The number of acks between the two samples; `null` if Jetlab did not subscribe to them. Missing in case files from
-   * older versions.
-   */
+  /** The number of acks between the two samples; `null` if Jetlab did not subscribe to them. */
   acks: z.number().nullable().optional(),
   /** The number of in-progress acks between the two samples; missing if Jetlab heard none. */
   inProgress: z.number().optional(),

@@ -18,10 +18,20 @@ interface Counters
   calls?: StreamActivity | undefined;
 }
 
+/** @param stored the subjects under which the stream stores messages; `null` if not all are known */
+export const streamFacts = (config: Partial<StreamConfig>, state: Counters['state'], stored: string[] | null) => ({
+  subjects: stored ?? config.subjects ?? [],
+  isOpen: stored === null,
+  retention: config.retention ?? 'limits',
+  messages: state.messages,
+  first_seq: state.first_seq,
+  last_seq: state.last_seq,
+  lastAt: timeOf(state.last_ts),
+});
+
 /** The facts about a consumer of which Jetlab has only the counters. All that needs a request is unknown. */
 export function caseOfCounters({ streamConfig, state, ...counters }: Counters): ConsumerCase {
   const { config, second } = counters;
-  const subjects = storedSubjects(streamConfig, new Map());
   const isUnused = second.delivered.consumer_seq + second.num_pending === 0 && deliversAll({ config });
   return {
     kind: 'consumer',
@@ -32,13 +42,7 @@ export function caseOfCounters({ streamConfig, state, ...counters }: Counters): 
     leader: null,
     replicas: [],
     of: {
-      subjects: subjects ?? streamConfig.subjects ?? [],
-      isOpen: subjects === null,
-      retention: streamConfig.retention ?? 'limits',
-      messages: state.messages,
-      first_seq: state.first_seq,
-      last_seq: state.last_seq,
-      lastAt: timeOf(state.last_ts),
+      ...streamFacts(streamConfig, state, storedSubjects(streamConfig, new Map())),
       replicas: [],
       mirror: streamConfig.mirror
         ? { name: streamConfig.mirror.name, lag: 0, activeMs: null, filter: null, error: null }

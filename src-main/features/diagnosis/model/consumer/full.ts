@@ -26,7 +26,7 @@ import { blocking, figures } from './facts.ts';
 import { atLimit, describeHanging, describeProgress, holders, inspectBlocking, retried } from './held.ts';
 import { isExtended, nextRedelivery, redeliveryWait } from './redelivery-time.ts';
 import { createAgain, edit } from './remedies.ts';
-import { asStandstill, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 import { whyRepeats } from './why-repeats.ts';
 
 /** A consumer at this share of its `max_ack_pending` delivers only as fast as acks come. */
@@ -39,8 +39,6 @@ export const full: ConsumerRule = {
   code: 'consumer.full',
   area: 'acks',
   needs: 'counters',
-  inStream: (finding, context) =>
-    finding.severity === 'critical' ? 'stream.consumer-blocked' : asStandstill(finding, context),
   inList: (_, context) => atLimit(context),
   isFor: ({ config }) => config.ack_policy !== 'none' && (config.max_ack_pending ?? 0) > 0,
   judge(context) {

@@ -17,7 +17,6 @@ export const gaveUp: ConsumerRule = {
   code: 'consumer.gave-up',
   replaces: ['consumer.repeats'],
   needs: 'counters',
-  inStream: ({ severity }) => (severity === 'info' ? null : 'stream.given-up'),
   inList: (_, context) =>
     givenUpOf(context).least > 0 ? { rank: 3, text: `Gave up ${givenUpOf(context).least} or more` } : null,
   role: 'aside',

@@ -20,7 +20,7 @@ import {
 } from './case.ts';
 import { figures } from './facts.ts';
 import { createAgain, edit } from './remedies.ts';
-import { asStandstill, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 
 /** Whether messages are held back from a waiting client, although neither a pause nor missing acks explain it. */
 function isHeldBack(context: ConsumerCase): boolean {
@@ -41,7 +41,6 @@ const UNPIN =
 
 export const pinned: ConsumerRule = {
   code: 'consumer.pinned',
-  inStream: asStandstill,
   isFor: ({ config }) => config.priority_policy === 'pinned_client',
   judge(context) {
     const group = context.second.priority_groups.find((group) => (group.pinned_client_id ?? '') !== '');
@@ -75,7 +74,6 @@ export const pinned: ConsumerRule = {
 
 export const overflow: ConsumerRule = {
   code: 'consumer.overflow',
-  inStream: asStandstill,
   isFor: ({ config }) => config.priority_policy === 'overflow',
   judge(context) {
     if (!isHeldBack(context)) return null;
@@ -122,7 +120,6 @@ export const prioritized: ConsumerRule = {
 export const slowed: ConsumerRule = {
   code: 'consumer.slowed',
   needs: 'counters',
-  inStream: asStandstill,
   inList: ({ severity }) => (severity === 'info' ? null : { rank: 2, text: 'Stopped by its rate limit' }),
   isFor: ({ config }) => (config.rate_limit_bps ?? 0) > 0 || config.replay_policy === 'original',
   judge(context) {
@@ -183,7 +180,6 @@ function rateLimited(context: ConsumerCase, rate: number): Cause {
 
 export const stalled: ConsumerRule = {
   code: 'consumer.stalled',
-  inStream: asStandstill,
   isFor: (context) => isPush(context) && context.config.flow_control === true,
   judge(context) {
     if (!isHeldBack(context)) return null;

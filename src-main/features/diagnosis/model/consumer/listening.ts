@@ -5,7 +5,7 @@ import { advice, ago, messages } from '../format.ts';
 import { isAsked, isPush, lastDelivery, nameOf, owed, seenOf, subscribers, type ConsumerCase } from './case.ts';
 import { figures, lastWorker, outstanding, pullers } from './facts.ts';
 import { createAgain, edit } from './remedies.ts';
-import { asStandstill, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 
 /*
  * The rules in this file find problems with the subscribers of the deliver subject, and clients that have disconnected.
@@ -16,7 +16,6 @@ const groupOf = ({ config }: ConsumerCase): string =>
 
 export const wrongKind: ConsumerRule = {
   code: 'consumer.wrong-kind',
-  inStream: asStandstill,
   isFor: (context) => isPush(context) && context.pulls !== null,
   judge(context) {
     if ((context.pulls ?? []).length === 0) return null;
@@ -83,7 +82,6 @@ function lessAtOnce(context: ConsumerCase): Remedy[] {
 
 export const cut: ConsumerRule = {
   code: 'consumer.cut',
-  inStream: asStandstill,
   isFor: (context) =>
     context.cut !== null && !isAsked(context) && (owed(context) > 0 || context.config.ack_policy === 'none'),
   judge(context) {
@@ -127,7 +125,6 @@ export const cutEarlier: ConsumerRule = {
 
 export const otherGroup: ConsumerRule = {
   code: 'consumer.other-group',
-  inStream: asStandstill,
   isFor: (context) => isAlone(context) && context.listeners !== null,
   judge(context) {
     const { deliver_group: group = '' } = context.config;
@@ -159,7 +156,6 @@ export const otherGroup: ConsumerRule = {
 export const noSubscriber: ConsumerRule = {
   code: 'consumer.nobody-listens',
   needs: 'counters',
-  inStream: asStandstill,
   // A listing of keys leaves an ephemeral consumer behind, which is no problem to show first.
   inList: (_, { config }) =>
     config.durable_name || !config.inactive_threshold ? { rank: 2, text: 'Nobody listens' } : null,

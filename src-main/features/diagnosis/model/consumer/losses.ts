@@ -63,7 +63,7 @@ function replacesValues({ config }: StreamFlow): boolean {
 /** Finds stored messages that the consumer has passed without counting a delivery. */
 export const skippedStored: ConsumerRule = {
   code: 'consumer.skipped',
-  inStream: () => 'stream.consumer-skipped',
+  concernsStream: () => true,
   role: 'aside',
   isFor: (context) => lastStartOver(context) === undefined,
   judge(context) {
@@ -116,12 +116,9 @@ const WHETHER_MISSED = 'Whether messages were gone before it got them';
 export const missed: ConsumerRule = {
   code: 'consumer.missed',
   needs: 'samples',
-  inStream({ severity }, context) {
-    // A bucket is meant to replace its values.
-    if (context.flow && backsBucket(context.flow.config)) return null;
-    if (tally(context).takesAll) return severity === 'info' ? 'stream.unread-earlier' : 'stream.unread';
-    return severity === 'info' ? null : context.watched?.lost ? 'stream.unread-now' : 'stream.overtaken';
-  },
+  // A bucket is meant to replace its values.
+  concernsStream: ({ severity }, context) =>
+    !(context.flow && backsBucket(context.flow.config)) && (severity !== 'info' || tally(context).takesAll),
   replaces: ['consumer.maybe-missed'],
   role: 'aside',
   isFor: ({ of, leader }) => !isCopyBehind(of, leader),
@@ -280,7 +277,7 @@ export const deletedUnacked: ConsumerRule = {
   ...deletedBeforeAck,
   code: 'consumer.deleted-unacked',
   // The stream has this rule too.
-  inStream: () => null,
+  concernsStream: () => false,
   isFor: ({ background, created }) => changesSince(background, created).some(({ kind }) => kind === 'unacked'),
 };
 

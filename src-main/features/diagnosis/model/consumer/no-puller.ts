@@ -24,7 +24,7 @@ import { isStuckAtLimit, SMALL } from './full.ts';
 import { atLimit } from './held.ts';
 import { describeLastDelivered } from './last-delivery.ts';
 import { nextDelivery } from './pulling.ts';
-import { asStandstill, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 
 /** A delivery within this time counts as a sign of a running client, which may pull only occasionally. */
 const RECENT_MS = 60_000;
@@ -33,7 +33,7 @@ const RECENT_MS = 60_000;
 export const noPuller: ConsumerRule = {
   code: 'consumer.nobody-pulls',
   needs: 'counters',
-  inStream: (finding, context) => asStandstill(finding, context) ?? 'stream.consumer-holds',
+  concernsStream: () => true,
   inList({ severity }, context) {
     if (isFull(context) && context.second.num_pending > 0) return atLimit(context);
     if (severity === 'info') return null;

@@ -30,7 +30,7 @@ import { countPassedStored } from './skipped.ts';
 export const futureStart: ConsumerRule = {
   code: 'consumer.future-start',
   needs: 'samples',
-  inStream: () => 'stream.consumer-ahead',
+  concernsStream: () => true,
   judge(context) {
     // Use the consumer's position from the first sample. The stream was read after that sample, so a position beyond
     // the stream's last sequence cannot be caused by messages that arrived in between.

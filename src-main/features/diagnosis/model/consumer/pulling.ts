@@ -7,7 +7,7 @@ import type { Cause } from '../rule.ts';
 import { isFull, isPush, lastDelivery, nextOf, owed, seenOf, standsStill, type ConsumerCase } from './case.ts';
 import { blocking, figures, outstanding, pullers } from './facts.ts';
 import { createAgain } from './remedies.ts';
-import { asStandstill, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 
 /** The time within which a server answers a pull request if it has a message to deliver. */
 const SERVED_MS = 500;
@@ -77,7 +77,6 @@ function nextSize(context: ConsumerCase): number | null {
 /** Finds pull requests that get no message although one is waiting, whether or not Jetlab knows why. */
 export const unserved: ConsumerRule = {
   code: 'consumer.pulls-unserved',
-  inStream: asStandstill,
   isFor: (context) => !isPush(context) && (context.askedForMs ?? 0) > SERVED_MS && standsStill(context),
   judge(context) {
     const { first, second, pulls, apartMs } = context;
@@ -128,7 +127,6 @@ function onlyRepeats({ first, second }: ConsumerCase): boolean {
  */
 export const nobodyReceives: ConsumerRule = {
   code: 'consumer.nobody-receives',
-  inStream: asStandstill,
   replaces: ['consumer.late-acks', 'consumer.repeats'],
   isFor: (context) => !isPush(context) && context.naks.length === 0 && onlyRepeats(context),
   judge(context) {
@@ -155,7 +153,6 @@ const KEEP_WITHIN_LIMITS =
 
 export const pullRefused: ConsumerRule = {
   code: 'consumer.pull-refused',
-  inStream: asStandstill,
   isFor: (context) => !isPush(context),
   judge(context) {
     if (context.pulls?.length === 0) return refusedEarlier(context);

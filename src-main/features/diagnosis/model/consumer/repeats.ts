@@ -14,7 +14,7 @@ import { blocking, repeatsMeanwhile } from './facts.ts';
 import { redelivers } from './held.ts';
 import { lastDelivered, untilMaxDeliver } from './last-delivery.ts';
 import { createAgain, endWithTerm } from './remedies.ts';
-import { asRepeats, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 import { describeUnknownStart } from './unread.ts';
 import { explained } from './why-repeats.ts';
 
@@ -83,7 +83,7 @@ export const repeated: ConsumerRule = {
   code: 'consumer.repeats',
   area: 'acks',
   needs: 'counters',
-  inStream: asRepeats,
+  concernsStream: () => true,
   inList: redelivers,
   role: 'note',
   isFor: ({ second }) => second.delivered.consumer_seq > 0,
@@ -219,7 +219,7 @@ export const startedOver: ConsumerRule = {
 export const movedBack: ConsumerRule = {
   code: 'consumer.moved-back',
   needs: 'samples',
-  inStream: () => 'stream.consumer-moved-back',
+  concernsStream: () => true,
   role: 'aside',
   judge(context) {
     const { second } = context;
@@ -240,7 +240,7 @@ export const movedBack: ConsumerRule = {
  */
 export const sharedSubject: ConsumerRule = {
   code: 'consumer.shared-deliver-subject',
-  inStream: () => 'stream.shared-deliver-subject',
+  concernsStream: () => true,
   role: 'aside',
   isFor: isPush,
   judge({ config, background }) {
@@ -266,7 +266,7 @@ export const sharedSubject: ConsumerRule = {
  */
 export const fannedOut: ConsumerRule = {
   code: 'consumer.several-subscribers',
-  inStream: () => 'stream.several-subscribers',
+  concernsStream: () => true,
   role: 'aside',
   judge(context) {
     const { config } = context;

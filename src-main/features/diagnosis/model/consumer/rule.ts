@@ -10,22 +10,8 @@ export interface ConsumerRule extends Rule<ConsumerCase> {
    * then names the consumer, because it also stands among those of others.
    */
   needs?: 'counters' | 'samples';
-  /**
-   * The code of its finding in the answer about the stream. Without one, a warning keeps its own code there, and a note
-   * is left out.
-   */
-  inStream?(finding: Finding, context: ConsumerCase): string | null;
+  /** Whether its finding is in the answer about the stream. By default a warning is, and a note on why messages wait. */
+  concernsStream?(finding: Finding, context: ConsumerCase): boolean;
   /** Its finding in a few words, for a list of consumers. */
   inList?(finding: Finding, context: ConsumerCase): Pick<ConsumerTrouble, 'rank' | 'text'> | null;
-}
-
-/** The `inStream` of a rule that says why waiting messages are not delivered. */
-export function asStandstill({ severity }: Finding, { second }: ConsumerCase): string | null {
-  if (severity !== 'info') return 'stream.consumer-stalled';
-  return second.num_pending > 0 ? 'stream.consumer-idle' : null;
-}
-
-/** The `inStream` of a rule that finds repeated deliveries. */
-export function asRepeats({ severity }: Finding): string {
-  return { critical: 'stream.consumer-blocked', warning: 'stream.repeats', info: 'stream.few-repeats' }[severity];
 }

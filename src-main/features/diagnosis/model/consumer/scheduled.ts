@@ -9,7 +9,7 @@ import type { ConsumerRule } from './rule.ts';
 export const scheduled: ConsumerRule = {
   code: 'consumer.scheduled',
   // The stream has its own rules about schedules.
-  inStream: () => null,
+  concernsStream: () => false,
   replaces: ['consumer.matches-nothing'],
   role: 'aside',
   judge({ stream, schedules = [] }) {

@@ -4,7 +4,7 @@ import type { Finding, Remedy } from '../finding.ts';
 import { advice, command } from '../format.ts';
 import { hasWaitingClient, isPush, isReplicated, nameOf, nextOf, owed, type ConsumerCase } from './case.ts';
 import { figures, lastWorker, outstanding } from './facts.ts';
-import { asStandstill, type ConsumerRule } from './rule.ts';
+import type { ConsumerRule } from './rule.ts';
 
 const SHORT_PAUSE =
   'After a resume or a change of its filter, the server may wait for the next publish. Let a short pause run out';
@@ -18,7 +18,6 @@ export const standstill: ConsumerRule = {
   code: 'consumer.unknown',
   role: 'closing',
   needs: 'samples',
-  inStream: asStandstill,
   isFor: (context) => owed(context) > 0 || nextOf(context).gets === 'messages',
   judge(context, found) {
     if (found.some(explainsStandstill)) return null;

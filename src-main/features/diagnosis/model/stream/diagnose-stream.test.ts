@@ -113,8 +113,8 @@ test('a stream whose replicas are unknown is promised no election', () => {
 });
 
 test.each([
-  [3, '"code":"stream.backlog-grows","severity":"info"'],
-  [400, '"code":"stream.falls-behind","severity":"warning"'],
+  [3, '"code":"consumer.behind","severity":"info"'],
+  [400, '"code":"consumer.behind","severity":"warning"'],
 ])('a growing backlog whose next message has waited for %i s', (seconds, finding) => {
   const reader = {
     config: {},
@@ -128,8 +128,8 @@ test.each([
 
 test.each([
   ['an ephemeral consumer without a client', {}, false, 'stream.consumer-idle'],
-  ['an ephemeral consumer with a client', {}, true, 'stream.consumer-stalled'],
-  ['a durable without a client', { durable_name: 'w' }, false, 'stream.consumer-stalled'],
+  ['an ephemeral consumer with a client', {}, true, 'consumer.unknown'],
+  ['a durable without a client', { durable_name: 'w' }, false, 'consumer.nobody-listens'],
 ])('%s has delivered nothing for an hour', (_, kind, isBound, code) => {
   const still = { ...figures, num_pending: 2, delivered: at(0, 0), ack_floor: at(0, 0), push_bound: isBound };
   const reader: Reader = {
@@ -151,7 +151,7 @@ test('a push consumer without a subscriber is a warning also if a restart has er
 
   const text = said({ name: 'S' }, {}, [reader]);
 
-  expect(text).toMatch(/stream\.consumer-stalled.*No client subscribes to push\.w/);
+  expect(text).toMatch(/consumer\.nobody-listens.*No client subscribes to push\.w/);
   expect(text).not.toContain('show no delivery');
   expect(said({ name: 'S', retention: 'workqueue' }, {}, [reader])).toMatch(/No client subscribes to push\.w/);
 });

@@ -7,7 +7,7 @@ import { advice, timeOf } from '../format.ts';
 import { describeUnacked } from '../retention/explain-retention.ts';
 import type { Rule } from '../rule.ts';
 import { MAX_ROWS } from './consumer-rows.ts';
-import { askWhy, MAX_ASKED } from './of-consumers.ts';
+import { askWhy, isStandstill, MAX_ASKED } from './of-consumers.ts';
 import type { StreamCase } from './stream-case.ts';
 
 const MAX_ORPHANS = 10;
@@ -98,7 +98,7 @@ export const HELD_RULES: readonly Rule<StreamCase>[] = [
       if (holding.length > 0 && isBusy && rest === '') return null;
       const isStuck =
         holding.length > 0
-          ? found.some(({ code }) => code === 'stream.consumer-stalled')
+          ? found.some((finding) => finding.severity !== 'info' && isStandstill(finding))
           : !consumers.some(isActive) || (config.retention === 'workqueue' && rest !== '' && !hasChanged(context.flow));
       // Count only the messages that consumers still have to ack. The stream can also hold others.
       const awaited = Math.min(

@@ -1,5 +1,6 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatFew } from '#domain/text/count.ts';
+import { busy } from '../consumer/backlog.ts';
 import { isAcking, isAsked, isSingle, nameOf, type ConsumerCase } from '../consumer/case.ts';
 import { judgeConsumer, ruleOf } from '../consumer/rules.ts';
 import type { Finding } from '../finding.ts';
@@ -22,7 +23,7 @@ export function bestFacts({ consumers, closer }: StreamCase): ConsumerCase[] {
   return consumers.map((counters) => closer.get(counters.consumer) ?? counters);
 }
 
-/** A finding about a consumer, with the code that it has in the answer about its stream. */
+/** A finding about a consumer, in the answer about its stream. */
 export type ConsumerFinding = Finding & { consumer: string };
 
 /** Applies the rules about a consumer to each consumer of the stream. The worst finding comes first. */
@@ -39,12 +40,19 @@ function inStream({ replaces: _, ...finding }: Finding, facts: ConsumerCase): Co
   const rule = ruleOf(finding.code);
   // The stream's own rules report its state and that of its servers.
   if (rule === undefined || !finding.code.startsWith('consumer.') || finding.area === 'servers') return null;
-  const code = rule.inStream ? rule.inStream(finding, facts) : finding.severity === 'info' ? null : finding.code;
+  const byDefault = finding.severity !== 'info' || (facts.second.num_pending > 0 && isAboutDelivery(finding));
+  if (!(rule.concernsStream?.(finding, facts) ?? byDefault)) return null;
   const cause = rule.needs === undefined ? `${nameOf(facts)}: ${finding.cause}` : finding.cause;
   // The pause of one consumer does not come before the problems of others.
   const role = finding.role === 'intended' ? 'partial' : finding.role;
-  return code === null ? null : { ...finding, code, cause, role, consumer: facts.consumer };
+  return { ...finding, cause, role, consumer: facts.consumer };
 }
+
+const isAboutDelivery = ({ role }: Finding): boolean => role !== 'aside' && role !== 'note';
+
+/** Whether the finding says why a consumer does not get on. One that is only behind does get on. */
+export const isStandstill = (finding: Finding): boolean =>
+  finding.code.startsWith('consumer.') && finding.code !== busy.code && isAboutDelivery(finding);
 
 /**
  * Whether an ephemeral consumer shows no sign of a client. Clients leave such consumers behind, for example after they
@@ -92,9 +100,7 @@ export function summarize(stream: string, all: readonly ConsumerFinding[]): Judg
 
 /** In a stream that acks empty, a higher limit only postpones a problem that a stalled consumer causes. */
 export function withStalledConsumer(findings: readonly Finding[], { retention = 'limits' }: StreamConfig): Finding[] {
-  const stalled = findings.find(
-    ({ code, ways }) => /^stream\.consumer-(?:stalled|blocked|idle)$/.test(code) && ways.length > 0,
-  );
+  const stalled = findings.find((finding) => isStandstill(finding) && finding.ways.length > 0);
   return findings.map((finding) =>
     stalled && retention !== 'limits' && [finding.code, ...(finding.replaces ?? [])].includes(streamFull.code)
       ? {

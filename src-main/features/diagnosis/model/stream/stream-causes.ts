@@ -226,7 +226,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       if (limits.length === 0 || isConsumed || config.sealed === true) return null;
       const isSurprise = config.discard === 'new' && deletingLimits(flow, now).includes('max_msgs_per_subject');
       return {
-        // Only `info`, because it may be intended. `stream.unread` warns if a consumer has missed a message.
+        // Only `info`, because it may be intended. `consumer.missed` warns if a consumer has missed a message.
         severity: 'info',
         cause: isSurprise
           ? `${who} deletes the oldest message of a full subject, although it has discard new.`

@@ -27,7 +27,7 @@ test.concurrent('messages that a limit for each subject removed unread are a los
   const [stream, consumer] = await Promise.all([whyStream('CMDS'), whyConsumer('CMDS')]);
 
   expect(row(stream, 'Gone')).toMatch(/^3, possibly by max_msgs_per_subject 2/);
-  expect(warnings(stream)).toContain('stream.unread');
+  expect(warnings(stream)).toContain('consumer.missed');
   expect(said(stream)).toContain('although it has discard new');
   expect(row(consumer, 'Gone unread')).toMatch(/^at least 3/);
   expect(warnings(consumer)).toContain('consumer.missed');
@@ -111,7 +111,7 @@ test.concurrent('two push consumers with one deliver subject are named', async (
     });
 
   expect(warnings(await whyConsumer('EVENTS'))).toContain('consumer.shared-deliver-subject');
-  expect(warnings(await whyStream('EVENTS'))).toContain('stream.shared-deliver-subject');
+  expect(warnings(await whyStream('EVENTS'))).toContain('consumer.shared-deliver-subject');
 });
 
 test('a consumer that the cluster refused is not diagnosed as if it ran', async () => {
@@ -418,7 +418,7 @@ test.concurrent.each(['limits', 'workqueue', 'interest'] as const)(
 
     expect(warnings(verdict)).toContain('consumer.poison');
     expect(commands(verdict).join()).not.toContain('ack_wait');
-    expect(warnings(await whyStream(stream))).toContain('stream.consumer-blocked');
+    expect(warnings(await whyStream(stream))).toContain('consumer.poison');
     await waiting.close();
   },
 );
@@ -428,5 +428,5 @@ test.concurrent('jobs that their TTL deleted unread are a warning', async () => 
   await lab.js.publish('SHORT_LIVED.a', 'x', { ttl: '1s' });
   await until('the job has expired', async () => (await lab.manager.streams.info('SHORT_LIVED')).state.messages === 0);
 
-  expect(warnings(await whyStream('SHORT_LIVED'))).toContain('stream.unread');
+  expect(warnings(await whyStream('SHORT_LIVED'))).toContain('consumer.missed');
 });

@@ -127,7 +127,7 @@ test.concurrent('a job that comes again and again is a warning in a work queue w
   await ackAll(consumer, 1);
   for (let tries = 0; tries < 8; tries += 1) (await consumer.next())?.nak();
 
-  expect(warnings(await whyStream('SHARED_JOBS'))).toContain('stream.repeats');
+  expect(warnings(await whyStream('SHARED_JOBS'))).toContain('consumer.repeats');
 });
 
 test.concurrent.each([

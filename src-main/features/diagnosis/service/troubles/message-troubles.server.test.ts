@@ -59,7 +59,7 @@ test('the answer about a stream names a second subscriber that gets each message
 
   lab.connection.subscribe('to.twice');
 
-  await until('it is named', async () => warnings(await whyStream('TWICE')).includes('stream.several-subscribers'));
+  await until('it is named', async () => warnings(await whyStream('TWICE')).includes('consumer.several-subscribers'));
 });
 
 test('a purge of messages in flight, which no advisory reports, is not checked', async () => {

@@ -27,7 +27,7 @@ test.concurrent('an ephemeral consumer without a client is a warning only in its
   await lab.manager.consumers.add('LEFT', { name: 'w', ack_policy: 'explicit', inactive_threshold: nanos(600_000) });
   for (let sent = 0; sent < 5; sent += 1) await lab.js.publish('LEFT.a');
 
-  expect(warnings(await whyStream('LEFT'))).not.toContain('stream.unread');
+  expect(warnings(await whyStream('LEFT'))).not.toContain('consumer.missed');
   expect(warnings(await whyConsumer('LEFT'))).toContain('consumer.missed');
 });
 

@@ -88,7 +88,7 @@ test('a stream names the consumer that delivers nothing, and the one whose backl
 
   isOver = true;
   await working;
-  expect(verdict.findings.map(({ code }) => code)).toEqual(['stream.backlog-grows']);
+  expect(verdict.findings.map(({ code }) => code)).toEqual(['consumer.behind']);
 });
 
 test('the answer about a stream counts the messages that a consumer with max_deliver 1 gave up', async () => {
@@ -190,7 +190,7 @@ test('one repetition among many deliveries is a note', async () => {
 
   const verdict = await whyStream('RARELY');
 
-  expect(verdict.findings.map(({ code }) => code)).toContain('stream.few-repeats');
+  expect(verdict.findings.map(({ code }) => code)).toContain('consumer.repeats');
   expect(warnings(verdict)).toEqual([]);
 });
 

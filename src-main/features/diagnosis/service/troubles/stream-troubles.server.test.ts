@@ -364,5 +364,5 @@ test.each(['KV_EVENTS', 'OBJ_EVENTS'])('the stream %s is not taken for a bucket 
   const verdict = await whyStream(stream);
 
   expect(JSON.stringify(verdict)).not.toMatch(/The bucket|marked as deleted/);
-  expect(warnings(verdict)).toContain('stream.unread');
+  expect(warnings(verdict)).toContain('consumer.missed');
 });

@@ -18,7 +18,7 @@ test('repetitions are a warning behind a filter, on a stream that has dropped me
   for await (const _unacked of await consumer.fetch({ max_messages: 3 }));
 
   expect(warnings(await whyConsumer('TWICE'))).toContain('consumer.repeats');
-  expect(warnings(await whyStream('TWICE'))).toContain('stream.repeats');
+  expect(warnings(await whyStream('TWICE'))).toContain('consumer.repeats');
 });
 
 test('given-up messages are named also below the ack floor', async () => {
