@@ -24,7 +24,7 @@ const WINDOW = [...PURE, ...CONTRACTS, REACT, 'src-renderer/{host,state,ui,actio
 
 /** Files that match `files` may import what matches `may`. The first row that matches a file applies to it. */
 export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
-  { files: ['broker/domain/yaml/**'], may: ['npm:{zod,yaml}', 'broker/domain/**'] },
+  { files: ['broker/domain/yaml/**'], may: ['npm:{zod,yaml,js-yaml}', 'broker/domain/**'] },
   { files: ['broker/domain/**'], may: ['npm:{zod,@exodus/bytes}', 'broker/domain/yaml/**'] },
   { files: ['broker/**'], may: ['npm:{zod,fflate}', ...NODE] },
 

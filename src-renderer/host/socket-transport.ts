@@ -1,5 +1,5 @@
 import { messagesOf } from '#platform/protocol/long-frame.ts';
-import { FrameReader } from '#platform/protocol/long-text.ts';
+import type { HostFrame } from '#platform/protocol/wire.ts';
 import type { Connection, Transport, TransportListener } from './transport.ts';
 
 const FIRST_RETRY_MS = 250;
@@ -38,10 +38,11 @@ export function socketTransport({ url, token: given, onToken }: SocketOptions): 
   const connect = () => {
     clearTimeout(retry);
     const current = new WebSocket(url);
-    current.binaryType = 'arraybuffer';
     socket = current;
-    const reader = new FrameReader((frame) => {
+    current.addEventListener('message', ({ data }: MessageEvent<string>) => {
       if (socket !== current) return;
+      lastReceivedAt = Date.now();
+      const frame = JSON.parse(data) as HostFrame;
       if (frame.t === 'welcome') {
         if (frame.token !== undefined) {
           token = frame.token;
@@ -53,11 +54,7 @@ export function socketTransport({ url, token: given, onToken }: SocketOptions): 
       }
       listener.onFrame(frame);
     });
-    current.addEventListener('open', () => current.send(JSON.stringify({ t: 'hello', token, packed: true })));
-    current.addEventListener('message', ({ data }: MessageEvent<string | ArrayBuffer>) => {
-      if (socket === current) lastReceivedAt = Date.now();
-      reader.receive(typeof data === 'string' ? data : new Uint8Array(data));
-    });
+    current.addEventListener('open', () => current.send(JSON.stringify({ t: 'hello', token })));
     current.addEventListener('close', (event) => {
       if (socket !== current) return;
       isOpen = false;

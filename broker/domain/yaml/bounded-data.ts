@@ -1,6 +1,5 @@
 import { isNode, visit, type Document } from 'yaml';
 import { dataOf } from './document-data.ts';
-import { put } from './plain-reader.ts';
 import type { MakeScalar } from './spelling.ts';
 
 /** The maximum nesting depth. A deeper file is a mistake or an attack. */
@@ -54,4 +53,11 @@ function fromMaps(value: unknown, depth: number): unknown {
   for (const [key, inner] of value)
     put(into, typeof key === 'object' && key !== null ? JSON.stringify(key) : String(key), fromMaps(inner, depth + 1));
   return into;
+}
+
+/** Sets a property, also if its name is `__proto__`. */
+export function put(into: Record<string, unknown>, key: string, value: unknown): void {
+  if (key === '__proto__') {
+    Object.defineProperty(into, key, { value, enumerable: true, configurable: true, writable: true });
+  } else into[key] = value;
 }

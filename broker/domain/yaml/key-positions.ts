@@ -1,5 +1,7 @@
 import { isAlias, isMap, isScalar, isSeq, visit, type Document } from 'yaml';
-import type { KeyPositions } from './plain-data.ts';
+
+/** For each parsed map or list, the offset in the source text at which each of its keys or items begins. */
+export type KeyPositions = Map<object, Map<string | number, number>>;
 
 /**
  * Returns the text offset of each key in YAML documents. A key that is reached through an alias or `<<` gets the offset

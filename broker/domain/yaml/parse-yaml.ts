@@ -118,7 +118,7 @@ function* tokensOf(text: string, lines: LineCounter | undefined): Steps<CST.Toke
 
 function tooLong(): Document.Parsed {
   const document = parseDocument('');
-  const reason = `A text of more than ${MAX_CHARACTERS / 1e6} million characters must be plain YAML, as Jetlab writes it`;
+  const reason = `A text of more than ${MAX_CHARACTERS / 1e6} million characters must be one valid YAML document without anchors and tags`;
   document.errors.push(new YAMLParseError([0, 0], 'RESOURCE_EXHAUSTION', reason));
   return document;
 }

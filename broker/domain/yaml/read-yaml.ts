@@ -1,8 +1,9 @@
-import { visit, type Document, type Scalar } from 'yaml';
+import { visit } from 'yaml';
 import { boundedDataOf, findAliasCycle, findDeepBracket, MAX_DEPTH } from './bounded-data.ts';
-import { jsonPositions, yamlPositions } from './key-positions.ts';
+import { commentsOf, type Comment } from './comments.ts';
+import { jsonPositions, yamlPositions, type KeyPositions } from './key-positions.ts';
 import { parseYamlDocuments } from './parse-yaml.ts';
-import { readPlainData, tryPlainData, type KeyPositions } from './plain-data.ts';
+import { readQuickly } from './quick-data.ts';
 import { jsonAsWritten, keyAsWritten, losesSpelling, spellingsOf, textAsWritten, type Spellings } from './spelling.ts';
 import { parseTypedYaml } from './typed-yaml.ts';
 
@@ -23,10 +24,8 @@ export interface TextDocuments {
 }
 
 interface ReadOptions {
-  /** Reads one document with `parseTypedYaml`, and never with a fast reader, so that it has a syntax tree. */
+  /** Reads one document as `parseTypedYaml` does. */
   isTyped?: boolean;
-  /** Names the keys of a syntax tree. By default, `keyAsWritten`. */
-  key?: (key: Scalar) => unknown;
   /** Changes the value of each YAML document. A text that `JSON.parse` has read is left as it is. */
   revive?: (value: unknown) => unknown;
 }
@@ -35,7 +34,7 @@ interface ReadOptions {
 interface Parsed {
   values: unknown[];
   problems?: TextProblem[];
-  trees?: Document.Parsed[];
+  comments?(): Comment[];
   positions(): KeyPositions;
   /** A copy of `values` in which each number and boolean is its source text. */
   asWritten(): unknown[];
@@ -43,17 +42,17 @@ interface Parsed {
 
 /**
  * Reads a YAML or JSON text with the fastest parser that can, and returns problems instead of throwing. Keys stay as
- * they are written, and `<<` merges maps unless the text `isTyped`. `trees` is empty unless the full parser has run.
+ * they are written, and `<<` merges maps unless the text `isTyped`.
  */
-export function readYaml(text: string, options: ReadOptions = {}): TextDocuments & { trees: Document.Parsed[] } {
-  const parsed = parse(text, { isTyped: false, key: keyAsWritten, revive: (value) => value, ...options });
-  const { values, problems = [], trees = [] } = parsed;
+export function readYaml(text: string, options: ReadOptions = {}): TextDocuments & { comments(): Comment[] } {
+  const parsed = parse(text, { isTyped: false, revive: (value) => value, ...options });
+  const { values, problems = [], comments = () => [] } = parsed;
   let positions: KeyPositions | undefined;
   let spellings: Spellings | undefined;
   return {
     values,
     problems,
-    trees,
+    comments,
     offsetOf(holder, key) {
       if (holder === null || typeof holder !== 'object') return null;
       return (positions ??= parsed.positions()).get(holder)?.get(key) ?? null;
@@ -70,16 +69,15 @@ export function readYaml(text: string, options: ReadOptions = {}): TextDocuments
 function parse(text: string, options: Required<ReadOptions>): Parsed {
   const offset = findDeepBracket(text);
   if (offset !== null) return failed([{ offset, text: `More than ${MAX_DEPTH} levels of lists and maps` }]);
-  const fast = options.isTyped ? null : (parseJson(text) ?? parsePlain(text, options));
   try {
-    return fast ?? parseFull(text, options);
+    return parseJson(text) ?? parseQuickly(text, options) ?? parseFull(text, options);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     return failed([{ offset: 0, text: `Jetlab cannot read the text: ${reason}` }]);
   }
 }
 
-/** The YAML parser reads JSON too, but needs a second per megabyte. */
+/** Unlike YAML, JSON allows a key twice. */
 function parseJson(text: string): Parsed | null {
   if (!/^\s*[{[]/.test(text)) return null;
   try {
@@ -90,33 +88,34 @@ function parseJson(text: string): Parsed | null {
   }
 }
 
-function parsePlain(text: string, { revive }: Required<ReadOptions>): Parsed | null {
-  const plain = tryPlainData(text);
-  if (plain === null) return null;
+function parseQuickly(text: string, { revive }: Required<ReadOptions>): Parsed | null {
+  const quick = readQuickly(text);
+  if (quick === null) return null;
   return {
-    values: [revive(plain.value)],
-    positions: () => plain.positions,
-    asWritten: () => [revive(readPlainData(text, textAsWritten).value)],
+    values: [revive(quick.value)],
+    comments: () => quick.comments,
+    positions: () => quick.positions,
+    asWritten: () => [revive(readQuickly(text, textAsWritten)?.value)],
   };
 }
 
-function parseFull(text: string, { isTyped, key, revive }: Required<ReadOptions>): Parsed {
-  const trees = isTyped ? [parseTypedYaml(text)] : parseYamlDocuments(text, { merge: true, keyOf: key });
+function parseFull(text: string, { isTyped, revive }: Required<ReadOptions>): Parsed {
+  const trees = isTyped ? [parseTypedYaml(text)] : parseYamlDocuments(text, { merge: true, keyOf: keyAsWritten });
   // A path in the values must lead to the same place in the tree.
   for (const tree of trees)
     visit(tree, {
       Scalar(role, node) {
-        if (role === 'key') node.value = key(node);
+        if (role === 'key') node.value = keyAsWritten(node);
       },
     });
   const problems = trees.flatMap(({ errors }) => errors.map(({ pos, message }) => ({ offset: pos[0], text: message })));
-  if (problems.length > 0) return { ...failed(problems), trees };
+  if (problems.length > 0) return failed(problems);
   const cycle = trees.map(findAliasCycle).find((offset) => offset !== null);
   if (cycle !== undefined) return failed([{ offset: cycle, text: 'An alias is inside its own anchor' }]);
   const values = trees.map((tree) => revive(boundedDataOf(tree, null)));
   return {
     values,
-    trees,
+    comments: () => commentsOf(text, trees),
     positions: () => yamlPositions(trees, values),
     asWritten: () => trees.map((tree) => revive(boundedDataOf(tree, textAsWritten))),
   };

@@ -7,8 +7,8 @@ import { exactNumber, JSON_NUMBER } from '#domain/text/exact-json.ts';
  */
 
 /**
- * Creates what stands for a scalar in the data, from its value, spelling and place. The fast reader and the full parser
- * call it in the same way. `written` is the source text without quotes.
+ * Creates what stands for a scalar in the data, from its value, spelling and place. Both YAML libraries call it in
+ * the same way. `written` is the source text without quotes.
  */
 export type MakeScalar = (value: unknown, written: string, offset: number) => unknown;
 

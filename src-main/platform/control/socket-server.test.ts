@@ -176,21 +176,19 @@ describe('limits of a connection', () => {
     socket.close();
   });
 
-  test('sends long texts complete, to clients that accept them compressed and to those that do not', async () => {
+  test('sends long texts complete', async () => {
     const texts = { text: 'a: 1\n'.repeat(600_000), other: 'b'.repeat(200_000) };
     control.parts.settings.set({ ...initialSettings, ...texts } as Settings);
-    for (const packed of [true, false]) {
-      const { hello, say, frames, socket } = control.dial();
-      await hello({ packed });
+    const { hello, say, frames, socket } = control.dial();
+    await hello();
 
-      say({ t: 'call', id: 1, name: 'settings.update', input: {} });
+    say({ t: 'call', id: 1, name: 'settings.update', input: {} });
 
-      await soon(() => expect(frames.length).toBe(2));
-      const output = frames[1]?.['output'] as Partial<typeof texts>;
-      // Compare with `===` and not in `expect`, so that a failure does not print megabytes.
-      expect([output.text === texts.text, output.other === texts.other]).toEqual([true, true]);
-      socket.close();
-    }
+    await soon(() => expect(frames.length).toBe(2));
+    const output = frames[1]?.['output'] as Partial<typeof texts>;
+    // Compare with `===` and not in `expect`, so that a failure does not print megabytes.
+    expect([output.text === texts.text, output.other === texts.other]).toEqual([true, true]);
+    socket.close();
   });
 
   test('closes a connection after two pings without an answer', async () => {

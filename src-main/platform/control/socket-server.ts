@@ -1,13 +1,10 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
-import { promisify } from 'node:util';
-import { constants, gzip } from 'node:zlib';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { ConnectionId } from '#domain/connection/connection.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import type { Host } from '#features/contracts.ts';
 import { PieceReader } from '../protocol/long-frame.ts';
-import { splitAnswer, type SplitAnswer } from '../protocol/long-text.ts';
 import { ClientFrame, type HostFrame } from '../protocol/wire.ts';
 import { SOCKET_PATH } from '../workspace/run-file.ts';
 import { limits } from './limits.ts';
@@ -40,7 +37,6 @@ export interface SocketTimeouts {
  * that it may try again.
  */
 const CLOSE = { badHello: 1008, noHello: 4408, badFrame: 4400, shutdown: 1001 } as const;
-const compress = promisify(gzip);
 
 /** Serves the host's API over the WebSockets of `server`. The returned `close` closes them all. */
 export function serveSockets(server: Server, options: SocketServerOptions): { close(): void } {
@@ -101,7 +97,6 @@ export function serveSockets(server: Server, options: SocketServerOptions): { cl
  */
 function converse(socket: WebSocket, options: SocketServerOptions, redeem: (pass: string) => boolean): void {
   let connection: Connection | null = null;
-  let takesPacked = false;
   const helloTimer = setTimeout(() => socket.close(CLOSE.noHello, 'no hello'), options.timeouts.helloMs);
 
   const send = (frame: HostFrame): void => {
@@ -110,27 +105,9 @@ function converse(socket: WebSocket, options: SocketServerOptions, redeem: (pass
       socket.terminate();
       return;
     }
-    const split = takesPacked ? splitAnswer(frame) : null;
-    if (split !== null) {
-      void sendParts(split);
-      return;
-    }
     socket.send(JSON.stringify(frame), () => {
       if (socket.bufferedAmount <= limits.congestedBytes) connection?.drained();
     });
-  };
-
-  /**
-   * Sends the compressed parts of a long answer, and then its frame. Each part waits until the previous one has been
-   * written, so that other frames can be sent in between.
-   */
-  const sendParts = async ({ parts, frame }: SplitAnswer): Promise<void> => {
-    for (const part of parts) {
-      const bytes = await compress(part, { level: constants.Z_BEST_SPEED });
-      if (socket.readyState !== socket.OPEN) return;
-      await new Promise<unknown>((sent) => socket.send(Buffer.concat([Buffer.from(`${frame.id}:`), bytes]), sent));
-    }
-    send(frame);
   };
 
   const pieces = new PieceReader();
@@ -151,8 +128,7 @@ function converse(socket: WebSocket, options: SocketServerOptions, redeem: (pass
       socket.close(CLOSE.badHello, 'this address is old, or somebody has already used it');
       return;
     }
-    const { nonce, as, packed = false, ownsWork = false } = given;
-    takesPacked = packed;
+    const { nonce, as, ownsWork = false } = given;
     const token = isKnown ? {} : { token: options.token };
     const proof = nonce === undefined ? {} : { proof: proofOf(options.token, nonce) };
     connection = serveConnection({

@@ -4,8 +4,8 @@ import { ErrorValue } from '#domain/error-value.ts';
 import { ClientActor } from '#domain/lab/node.ts';
 
 /**
- * The frames of both transports, Electron's IPC and the loopback socket. The socket carries long frames in parts:
- * see `long-frame.ts` for frames from a window, and `long-text.ts` for frames from the host.
+ * The frames of both transports, Electron's IPC and the loopback socket. The socket carries a window's long frames in
+ * parts: see `long-frame.ts`.
  *
  *     window                                host
  *     { t: 'hello', token }        ->   { t: 'welcome', version }                socket only, first frame
@@ -31,8 +31,6 @@ export const ClientFrame = z.discriminatedUnion('t', [
     as: ClientActor.optional(),
     /** Asks the host to prove in its welcome that it also knows the token. */
     nonce: z.string().max(256).optional(),
-    /** Whether this client accepts long texts as compressed parts (`long-text.ts`). */
-    packed: z.boolean().optional(),
     /** Whether the faults, loads, experiments and mocks that this client starts end when its connection closes. */
     ownsWork: z.boolean().optional(),
   }),
@@ -56,8 +54,6 @@ export const HostFrame = z.discriminatedUnion('t', [
     id,
     ok: z.literal(true),
     output: z.unknown(),
-    /** The name of the output field whose long text was sent ahead of this frame, in parts. */
-    long: z.string().optional(),
   }),
   z.object({ t: z.literal('refusal'), id, error: ErrorValue }),
   z.object({ t: z.literal('value'), id, value: z.unknown() }),

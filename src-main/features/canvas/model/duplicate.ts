@@ -31,7 +31,7 @@ import {
   type Store,
   type Subject,
 } from '#features/design/model/system/system.ts';
-import { COMMENT_KEY } from '#features/design/model/text/plain-yaml.ts';
+import { COMMENT_KEY } from '#features/design/model/text/comments.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { renamedSubscriber } from './references.ts';
 import { inDomain } from './rename-subjects.ts';

@@ -17,7 +17,7 @@ function designText(name: string, subjects: number, end = ''): string {
 
 test.for([
   ['a long plain text', designText('shop', 4_200)],
-  ['a text that needs the full parser', designText('&name shop', 600)],
+  ['a text that only `yaml` reads', designText('&name shop', 600)],
 ] as const)('parses %s without blocking the event loop, and loses nothing', async ([, text]) => {
   let hasTurned = false;
   setImmediate(() => (hasTurned = true));

@@ -8,7 +8,6 @@ import { node as nodePart } from '#features/cluster/contract/node.ts';
 import type { Contract } from '#features/contracts.ts';
 import { settings as settingsPart } from '#features/settings/contract/settings.ts';
 import { type Settings } from '#features/settings/model/settings.ts';
-import { FrameReader } from '../../protocol/long-text.ts';
 import { Cell } from '../../rpc/cell.ts';
 import { createHost } from '../../rpc/create-host.ts';
 import { ItemFeed } from '../../rpc/item-feed.ts';
@@ -157,11 +156,11 @@ export function soon(expectation: () => void): Promise<void> {
 export function dial(server: Pick<ControlServer, 'port' | 'token'>, options: ClientOptions, path: string) {
   const socket = new WebSocket(`ws://127.0.0.1:${server.port}${path}`, options);
   const frames: { t: string; [key: string]: unknown }[] = [];
-  const reader = new FrameReader((frame) => {
+  socket.on('message', (data) => {
+    const frame = JSON.parse(String(data)) as (typeof frames)[number];
     // Leaves out heartbeats, which arrive on a timer between the other frames.
     if (frame.t !== 'beat') frames.push(frame);
   });
-  socket.on('message', (data, isBinary) => reader.receive(isBinary ? new Uint8Array(data as Buffer) : String(data)));
   socket.on('error', () => {});
   const sendFrame = (frame: unknown): void => socket.send(JSON.stringify(frame));
   return {

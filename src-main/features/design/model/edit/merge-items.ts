@@ -1,5 +1,5 @@
 import { isSameValue } from '#features/config/model/config-diff.ts';
-import { COMMENT_KEY } from '../text/plain-yaml.ts';
+import { COMMENT_KEY } from '../text/comments.ts';
 
 /** Something that both designs of a merge have under one name, with different values. The first design's stay. */
 export interface MergeConflict {

@@ -67,13 +67,13 @@ describe('the text of the rules', () => {
   });
 
   test.each([
-    ['form: a..b', '1:7 form: “” must be a name, perhaps with ?, * or + behind it'],
+    ['form: a..b', '1:1 form: “” must be a name, perhaps with ?, * or + behind it'],
     [
       'case: Kebab',
-      '1:7 case: it must be kebab-case, snake_case, camelCase, PascalCase, lowercase, or UPPER_CASE, not "Kebab"',
+      '1:1 case: it must be kebab-case, snake_case, camelCase, PascalCase, lowercase, or UPPER_CASE, not "Kebab"',
     ],
-    ['form: a.b\ntokens:\n  c: { is: word }', '3:6 tokens.c: no form has this token'],
-    ['form: a\ntokens:\n  a: { pattern: "[" }', '3:6 tokens.a: [ is not a valid regular expression'],
+    ['form: a.b\ntokens:\n  c: { is: word }', '3:3 tokens.c: no form has this token'],
+    ['form: a\ntokens:\n  a: { pattern: "[" }', '3:3 tokens.a: [ is not a valid regular expression'],
     ['version: 1\nsevrity: error', '2:1 the field sevrity does not exist here. The nearest known name is severity'],
     ['colour: red', '1:1 the field colour does not exist here'],
     ['case: [', '1:8'],

@@ -1,10 +1,9 @@
 import { z } from 'zod';
 import { hintAt, nearestName } from '#domain/text/nearest-name.ts';
+import { readYaml } from '#domain/yaml/read-yaml.ts';
 import { patternFault } from '#features/message/model/token-pattern.ts';
 import { choicesOf, putKnownCase } from '../text/letter-case.ts';
-import { COMMENT_KEY } from '../text/plain-yaml.ts';
-import { readWholeYaml } from '../text/whole-yaml.ts';
-import { putWrittenTexts, textPathsOf } from '../text/written-texts.ts';
+import { offsetAt, putWrittenTexts, textPathsOf } from '../text/written-texts.ts';
 import { parseForm } from './form.ts';
 import { LETTER_CASES } from './letter-case.ts';
 import { TokenRule } from './token-rule.ts';
@@ -58,7 +57,7 @@ export interface RulesProblem {
  * wrong names.
  */
 export function parseHouseRules(text: string): { rules: HouseRules | null; problems: RulesProblem[] } {
-  const read = readWholeYaml(text);
+  const read = readYaml(text, { isTyped: true });
   const at = (offset: number, reported: string): RulesProblem => {
     const before = text.slice(0, offset).split('\n');
     return { line: before.length, column: (before.at(-1)?.length ?? 0) + 1, offset, text: reported };
@@ -66,9 +65,7 @@ export function parseHouseRules(text: string): { rules: HouseRules | null; probl
   if (read.problems.length > 0) {
     return { rules: null, problems: read.problems.map((problem) => at(problem.offset, problem.text)) };
   }
-  const isMap = read.value !== null && typeof read.value === 'object' && !Array.isArray(read.value);
-  const { [COMMENT_KEY]: _comments, ...fields } = isMap ? (read.value as Record<string, unknown>) : {};
-  const given = isMap ? fields : (read.value ?? {});
+  const given = read.values[0] ?? {};
   const refused = HouseRules.safeParse(given).error?.issues ?? [];
   // In the name of a letter case the letters count: `SNAKE_CASE` need not mean `snake_case`.
   const choices = refused.map((issue) => ({ path: issue.path, choices: choicesOf(issue) }));
@@ -79,24 +76,23 @@ export function parseHouseRules(text: string): { rules: HouseRules | null; probl
   putWrittenTexts(
     given,
     refused.flatMap((issue) => textPathsOf(issue)),
-    (path) => read.writtenAt(path),
+    read,
   );
   const parsed = HouseRules.safeParse(given);
   if (!parsed.success) {
     const problems = parsed.error.issues.flatMap((issue) => {
       const { path } = issue;
       const above = path.length === 0 ? '' : `${path.map(String).join('.')}: `;
-      if (issue.code !== 'unrecognized_keys') return at(read.offsetOf(path), above + issue.message);
+      if (issue.code !== 'unrecognized_keys') return at(offsetAt(read, path), above + issue.message);
       return issue.keys.map((key) => {
         const nearest = nearestName(key, Object.keys((path.length === 0 ? HouseRules : TokenRule).shape));
-        const offset = Math.max(0, text.lastIndexOf(key, read.offsetOf([...path, key])));
-        return at(offset, `${above}the field ${key} does not exist here${hintAt(nearest)}`);
+        return at(offsetAt(read, [...path, key]), `${above}the field ${key} does not exist here${hintAt(nearest)}`);
       });
     });
     return { rules: null, problems };
   }
   const problems = faults(parsed.data).map(({ path, message }) =>
-    at(read.offsetOf(path), `${path.join('.')}: ${message}`),
+    at(offsetAt(read, path), `${path.join('.')}: ${message}`),
   );
   return { rules: problems.length === 0 ? parsed.data : null, problems };
 }

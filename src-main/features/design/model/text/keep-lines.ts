@@ -1,7 +1,7 @@
 import { DESIGN_LISTS, type Design, type DesignList } from '../document.ts';
+import { COMMENT_KEY } from './comments.ts';
 import { parseDesign, type ParsedDesign } from './parse.ts';
 import { patchYaml } from './patch-yaml.ts';
-import { COMMENT_KEY } from './plain-yaml.ts';
 import { fieldLines, itemInFile, printDesign, settingInFile } from './print.ts';
 
 /** The text of a design file, together with the design that was parsed from it. */

@@ -1,12 +1,12 @@
 import { LinePositions } from '#domain/text/line-positions.ts';
-import { NotPlain } from '#domain/yaml/plain-reader.ts';
+import { readQuickly } from '#domain/yaml/quick-data.ts';
+import { readYaml, type TextDocuments } from '#domain/yaml/read-yaml.ts';
 import { DESIGN_VERSION, type Design } from '../document.ts';
+import { addComments, keysInMemory } from './comments.ts';
 import { configChoices, putKnownCase } from './letter-case.ts';
-import { keysInMemory, readPlainYaml } from './plain-yaml.ts';
 import { readDesign } from './read-design.ts';
 import { roundedNumbers } from './rounded-numbers.ts';
-import { readWholeYaml, type WholeYaml } from './whole-yaml.ts';
-import { configTextPaths, putWrittenTexts } from './written-texts.ts';
+import { configTextPaths, offsetAt, putWrittenTexts, type Path } from './written-texts.ts';
 
 /** A problem in the text. Line and column start at 1. */
 export interface DesignProblem {
@@ -59,7 +59,7 @@ export function parseDesign(text: string): ParsedDesign {
   if (text.length > MAX_TEXT) return broken(0, `The text is longer than ${MAX_TEXT / 1e6} million characters`);
 
   if (text.trim() === '') return broken(0, 'The text is empty');
-  const read = readText(text);
+  const read = readYaml(text, { isTyped: true });
   if (read.problems.length > 0) {
     const problems = read.problems.map((problem) => ({
       ...locateOffset(problem.offset),
@@ -68,14 +68,20 @@ export function parseDesign(text: string): ParsedDesign {
       severity: 'error' as const,
       text: problem.text,
     }));
-    return { design: null, problems, locate: (path) => locateOffset(read.offsetOf(path)) };
+    return { design: null, problems, locate: () => locateOffset(0) };
   }
-  const { value } = read;
+  const [written] = read.values;
+  const value = keysInMemory(written);
+  const locate = (path: Path) => locateOffset(offsetAt(read, path));
   if (value === null || typeof value !== 'object' || Array.isArray(value))
     return broken(0, 'A design must be a map with the fields name and subjects');
-  const { design, issues } = readWithTexts(value as Record<string, unknown>, text);
+  const fields = value as Record<string, unknown>;
+  addComments(fields, read.comments(), text.length, (holder, key) =>
+    holder === fields ? read.offsetOf(written, String(key).replace(/^#/, '')) : read.offsetOf(holder, key),
+  );
+  const { design, issues } = readWithTexts(fields, read);
   const problems = issues.map((issue): DesignProblem => ({
-    ...locateOffset(read.offsetOf(issue.path)),
+    ...locate(issue.path),
     path: issue.path.join('.'),
     kind: issue.kind,
     severity: issue.kind === 'newer' ? 'warning' : 'error',
@@ -85,7 +91,7 @@ export function parseDesign(text: string): ParsedDesign {
     problems.push({ ...locateOffset(offset), path: '', kind: 'rounded', severity: 'warning', text: reported });
   if (design.version > DESIGN_VERSION) {
     problems.unshift({
-      ...locateOffset(read.offsetOf(['version'])),
+      ...locate(['version']),
       path: 'version',
       kind: 'newer',
       severity: 'warning',
@@ -93,102 +99,25 @@ export function parseDesign(text: string): ParsedDesign {
     });
   }
   problems.sort((a, b) => a.offset - b.offset);
-  return { design, problems, locate: (path) => locateOffset(read.offsetOf(path)) };
+  return { design, problems, locate };
 }
 
-/**
- * The longest texts that parse within a few tens of milliseconds: with the full YAML parser, and with the fast reader
- * for plain YAML.
- */
-const MAX_QUICK = { full: 10_000, plain: 200_000 };
+/** The longest texts that `yaml` and `js-yaml` parse within a few tens of milliseconds. */
+const MAX_QUICK = { any: 10_000, plain: 200_000 };
 
 /** Whether `parseDesign` is so fast for this text that a worker thread would only delay the result. */
-export function isQuickToParse(text: string): boolean {
-  if (text.length <= MAX_QUICK.full) return true;
-  if (text.length > MAX_QUICK.plain) return false;
-  try {
-    readPlainYaml(text);
-    return true;
-  } catch (error) {
-    if (error instanceof NotPlain) return false;
-    throw error;
-  }
-}
+export const isQuickToParse = (text: string): boolean =>
+  text.length <= MAX_QUICK.any || (text.length <= MAX_QUICK.plain && readQuickly(text) !== null);
 
 /**
  * Like `readDesign`, but where the schema expects a string, an unquoted value such as `007` or `1.10` is taken as
  * written instead of as a number. Only a file with such values is parsed a second time. A choice such as `File` can
  * have any letter case.
  */
-function readWithTexts(value: Record<string, unknown>, text: string): ReturnType<typeof readDesign> {
+function readWithTexts(value: Record<string, unknown>, read: TextDocuments): ReturnType<typeof readDesign> {
   const first = readDesign(value);
   const paths = [...first.issues.flatMap(({ textPaths = [] }) => textPaths), ...configTextPaths(value)];
-  let whole: WholeYaml | null = null;
-  const hasChanged = putWrittenTexts(value, paths, (path) => (whole ??= readWholeYaml(text)).writtenAt(path));
+  const hasChanged = putWrittenTexts(value, paths, read);
   const hasOtherCase = putKnownCase(value, [...first.issues, ...configChoices(value)]);
   return hasChanged || hasOtherCase ? readDesign(value) : first;
-}
-
-interface ReadText {
-  value: unknown;
-  problems: readonly { offset: number; text: string }[];
-  offsetOf(path: readonly PropertyKey[]): number;
-}
-
-function readText(text: string): ReadText {
-  if (/^\s*\{/.test(text)) {
-    try {
-      const value: unknown = keysInMemory(JSON.parse(text));
-      let whole: ReadText | null = null;
-      return { value, problems: [], offsetOf: (path) => (whole ??= readWholeYaml(text)).offsetOf(path) };
-    } catch {
-      // Fall through to the YAML parser, which also finds the position of errors in JSON.
-    }
-  }
-  try {
-    const { value, offsets } = readPlainYaml(text);
-    return { value, problems: [], offsetOf: (path) => plainOffset(text, offsets, path) };
-  } catch (error) {
-    if (!(error instanceof NotPlain)) throw error;
-    return readWholeYaml(text);
-  }
-}
-
-/**
- * Returns the offset of a value. `offsets` has only the positions of list items, so a field is searched for in the
- * lines of its item.
- */
-function plainOffset(text: string, offsets: Map<string, number[]>, path: readonly PropertyKey[]): number {
-  const [section, index, field] = path;
-  if (section === undefined) return 0;
-  const head = sectionOffset(text, String(section));
-  if (index === undefined) return head;
-  const starts = offsets.get(String(section));
-  const start = typeof index === 'number' ? starts?.[index] : undefined;
-  if (start === undefined) {
-    const inner = new RegExp(`^ +"?${escaped(String(index))}"?:`, 'm').exec(text.slice(head));
-    return inner === null ? head : head + inner.index + inner[0].search(/\S/);
-  }
-  if (field === undefined) return start;
-  const next = starts?.[(index as number) + 1] ?? text.length;
-  const found = new RegExp(`^(?: {4}|.{0,8}- )"?${escaped(String(field))}"?:`, 'm').exec(text.slice(start - 2, next));
-  if (found === null) return start;
-  const offset = start - 2 + found.index + found[0].search(/[^ -]/);
-  return path.length > 3 ? offset + innerOffset(text.slice(offset, next), String(path.at(-1))) : offset;
-}
-
-/** The offset of a key in the value of the field with which a text begins; 0 unless the value has that key once. */
-function innerOffset(text: string, key: string): number {
-  const [value = ''] = text.split(/\n {0,4}[^\s#-]/, 1);
-  const [first, second] = value.matchAll(new RegExp(`(?<=[\\s{,])"?${escaped(key)}"?:`, 'g'));
-  return second === undefined ? (first?.index ?? 0) : 0;
-}
-
-function sectionOffset(text: string, section: string): number {
-  const found = new RegExp(`^"?${escaped(section)}"?:`, 'm').exec(text);
-  return found?.index ?? 0;
-}
-
-function escaped(text: string): string {
-  return text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 }

@@ -20,9 +20,9 @@ import {
   type DesignList,
 } from '../document.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
+import { COMMENT_KEY } from './comments.ts';
 import { choicesOf } from './letter-case.ts';
 import { misspeltFields } from './misspelt-fields.ts';
-import { COMMENT_KEY } from './plain-yaml.ts';
 import { unknownPaths } from './unknown-paths.ts';
 import { textPathsOf, type Path } from './written-texts.ts';
 import '#domain/problem-texts.ts';

@@ -3,9 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { parseDesign } from './parse.ts';
-import { readPlainYaml } from './plain-yaml.ts';
 import { printDesign, printDesignJson } from './print.ts';
-import { readWholeYaml } from './whole-yaml.ts';
 
 const hostile = fc.constantFrom(
   '__proto__',
@@ -100,12 +98,13 @@ describe('text of a design', () => {
     );
   });
 
-  test('the fast reader and the YAML parser read a written design in the same way', () => {
+  test('both YAML libraries read a written design in the same way', () => {
     fc.assert(
       fc.property(design, (before) => {
         const text = printDesign(before);
 
-        expect(readPlainYaml(text).value).toEqual(readWholeYaml(text).value);
+        // A directive leaves the text to `yaml`.
+        expect(parseDesign(`%YAML 1.2\n---\n${text}`).design).toEqual(parseDesign(text).design);
       }),
       { numRuns: caseCount(300) },
     );

@@ -1,5 +1,3 @@
-import { readPlainScalar } from '#domain/yaml/plain-scalar.ts';
-
 /** Matches the forms in which Jetlab writes a number. */
 const WRITTEN_NUMBER = /^-?(?:0|[1-9]\d*)(?:\.\d+)?(?:e[-+]?\d+)?$/;
 /** Texts that YAML 1.2, or YAML 1.1 in other tools, could read as another type. */
@@ -8,10 +6,10 @@ const AMBIGUOUS = /^(?:[-+.]?\d|[-+]?\.(?:inf|nan|\d)|(?:null|true|false|yes|no|
 const QUANTITY = /^(?:\d+(?:\.\d+)?(?:ns|us|ms|d|h|m|s|%))+$/;
 /** Matches a single line of printable characters whose first character has no special meaning in YAML. */
 const PLAIN_BLOCK = /^[A-Za-z_$/(\u00a1-\ud7ff\ue000-\ufefe\uff00-\ufffd][^\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufeff]*$/u;
+/** Matches what would end a text without quotes, or begin a comment. */
+const ENDS_PLAIN = /: | #|:$|\s$|^\s/;
 
-function isPlain(text: string): boolean {
-  return PLAIN_BLOCK.test(text) && readPlainScalar(text) === text;
-}
+const isPlain = (text: string): boolean => PLAIN_BLOCK.test(text) && !ENDS_PLAIN.test(text);
 
 /**
  * Formats a scalar as YAML, with quotes if needed. `inFlow` means inside brackets, where more characters need quotes.

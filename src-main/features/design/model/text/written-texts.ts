@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import type { TextDocuments } from '#domain/yaml/read-yaml.ts';
 import { losesSpelling } from '#domain/yaml/spelling.ts';
 
 export type Path = readonly PropertyKey[];
@@ -16,16 +17,12 @@ export function textPathsOf(issue: z.core.$ZodIssue, above: Path = []): Path[] {
  *
  * @returns whether any value was replaced
  */
-export function putWrittenTexts(
-  value: unknown,
-  paths: readonly Path[],
-  writtenAt: (path: Path) => string | null,
-): boolean {
+export function putWrittenTexts(value: unknown, paths: readonly Path[], read: TextDocuments): boolean {
   let hasReplaced = false;
   for (const path of paths) {
     const holder = path.slice(0, -1).reduce(fieldOf, value);
     const key = path.at(-1) ?? '';
-    const written = losesSpelling(fieldOf(holder, key)) ? writtenAt(path) : null;
+    const written = losesSpelling(fieldOf(holder, key)) ? writtenAt(read, path) : null;
     if (written !== null && isHolder(holder)) hasReplaced = Reflect.set(holder, key, written);
   }
   return hasReplaced;
@@ -69,3 +66,17 @@ export const isHolder = (value: unknown): value is object => typeof value === 'o
 /** The value of a key; `undefined` if the holder is no map or list. */
 export const fieldOf = (holder: unknown, key: PropertyKey): unknown =>
   isHolder(holder) ? Reflect.get(holder, key) : undefined;
+
+/** Where a value begins, with its key. For a missing value, where the deepest of its holders begins. */
+export function offsetAt({ values: [root], offsetOf }: TextDocuments, path: Path): number {
+  let [holder, offset] = [root, 0];
+  for (const key of path) {
+    offset = offsetOf(holder, typeof key === 'number' ? key : String(key)) ?? offset;
+    holder = fieldOf(holder, key);
+  }
+  return offset;
+}
+
+/** A number or a boolean as it is spelled in the text, such as `007`; `null` for any other value. */
+const writtenAt = ({ values: [root], writtenOf }: TextDocuments, path: Path): string | null =>
+  writtenOf(path.slice(0, -1).reduce(fieldOf, root), String(path.at(-1)));

@@ -1,7 +1,7 @@
 import { LinePositions } from '#domain/text/line-positions.ts';
 import { withoutFence } from '#domain/text/pasted-text.ts';
 import { readYaml, type TextDocuments, type TextProblem } from '#domain/yaml/read-yaml.ts';
-import { keysInMemory } from '#features/design/model/text/plain-yaml.ts';
+import { keysInMemory } from '#features/design/model/text/comments.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { plainCharacters } from './plain-characters.ts';
 

@@ -2,7 +2,7 @@ import { LinePositions } from '#domain/text/line-positions.ts';
 import { pastedYaml } from '#domain/text/pasted-text.ts';
 import { dataOf } from '#domain/yaml/document-data.ts';
 import { parseYamlDocuments } from '#domain/yaml/parse-yaml.ts';
-import { tryPlainData } from '#domain/yaml/plain-data.ts';
+import { readQuickly } from '#domain/yaml/quick-data.ts';
 import { jsonValueAsWritten, type MakeScalar } from '#domain/yaml/spelling.ts';
 import { isCollection, stringify, visit, type Scalar } from '#domain/yaml/syntax-tree.ts';
 import { kvError } from '../../../model/errors.ts';
@@ -22,8 +22,8 @@ export function parseYaml(given: string, { delimiter, profile }: ParseOptions): 
   const text = pastedYaml(given);
   const lines = new LinePositions(text);
   const scalar: MakeScalar = (value, written, offset) => writtenAs(value, written, lines.at(offset).line);
-  const plain = tryPlainData(text, scalar);
-  const roots = plain ? [plain.value] : wholeRoots(text, lines, scalar);
+  const quick = readQuickly(text, scalar);
+  const roots = quick ? [quick.value] : wholeRoots(text, lines, scalar);
   const empty: string[] = [];
   const all = roots.map((root) => {
     if (typeof root !== 'object' || root === null || Array.isArray(root) || root instanceof Written)

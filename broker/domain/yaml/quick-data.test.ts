@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
+import { commentsOf } from './comments.ts';
+import { dataOf } from './document-data.ts';
 import { parseYaml } from './parse-yaml.ts';
-import { readPlainData } from './plain-data.ts';
-import { NotPlain } from './plain-reader.ts';
+import { readQuickly } from './quick-data.ts';
 
 const signs = [...'0123456789abcdefxoeE+-.:_#?!&*\'"%@`|>{}[],~ntTrRuUlLsSNfF \t=<;\\/^\n', '\u00a0', 'ü', '\u2028'];
 const word = fc.string({ unit: fc.constantFrom(...signs), maxLength: 9 });
@@ -22,24 +23,19 @@ const data = fc.letrec((tie) => ({
 })).value;
 const root = fc.dictionary(name, data, { minKeys: 1, maxKeys: 5, noNullPrototype: true });
 
-/**
- * Parses the text with the YAML library, as the reference for the fast reader. Returns `null` if the text has errors.
- */
+/** What `yaml` reads, as the reference; `null` if the text has errors. */
 function whole(text: string): unknown {
   const document = parseYaml(text);
-  return document.errors.length > 0 ? null : { value: document.toJS() as unknown };
+  if (document.errors.length > 0) return null;
+  return { value: dataOf(document, {}), comments: commentsOf(text, [document]).map((comment) => comment.text) };
 }
 
 function plain(text: string): unknown {
-  try {
-    return { value: readPlainData(text).value };
-  } catch (error) {
-    if (error instanceof NotPlain) return null;
-    throw error;
-  }
+  const quick = readQuickly(text);
+  return quick && { value: quick.value, comments: quick.comments.map((comment) => comment.text) };
 }
 
-test('reads what people and programs write as the full parser does', () => {
+test('reads what people and programs write as `yaml` does', () => {
   const styles = fc.record({
     indent: fc.constantFrom(2, 4),
     indentSeq: fc.boolean(),
@@ -60,7 +56,7 @@ test('reads what people and programs write as the full parser does', () => {
   );
 });
 
-test('reads no text that the full parser refuses or reads in another way', () => {
+test('reads no text that `yaml` refuses or reads in another way', () => {
   fc.assert(
     fc.property(root, fc.nat(), fc.nat(3), word, (value, at, removed, added) => {
       const before = stringify(value);
@@ -75,7 +71,7 @@ test('reads no text that the full parser refuses or reads in another way', () =>
   );
 });
 
-test('reads comments, quotes and texts of several lines without the full parser for the rest', () => {
+test('reads comments, quotes and texts of several lines', () => {
   const text = `# A file
 ---
 a: 1 # one
@@ -90,11 +86,18 @@ b:   # a map
 g:
 - 0x1F
 - [1, "x"] # a list
-- !!str 5
+- '5'
 h: http://x/#y
 `;
 
-  expect(readPlainData(text).value).toEqual({
+  expect(readQuickly(text)?.comments.map((comment) => comment.text)).toEqual([
+    'A file',
+    'one',
+    'a map',
+    'quoted',
+    'a list',
+  ]);
+  expect(readQuickly(text)?.value).toEqual({
     a: 1,
     b: { 'c d': "it's", e: 'two lines', f: 'first second' },
     g: [31, [1, 'x'], '5'],
@@ -102,6 +105,9 @@ h: http://x/#y
   });
 });
 
-test.each(['"name": a', 'name:'])('a key of an earlier map is not taken again after %s', (first) => {
-  expect(() => readPlainData(`- name: x\n- ${first}\n  name: b\n`)).toThrow(NotPlain);
-});
+test.each(['a: 1\n"a": 2', 'a: [\n  1,\n]', 'a: {{id}}', 'a: 1\n---\nb: 2', 'a: &x 1'])(
+  'leaves %j to `yaml`',
+  (text) => {
+    expect(readQuickly(text)).toBeNull();
+  },
+);
