@@ -26,7 +26,7 @@ const WINDOW = [...PURE, ...CONTRACTS, REACT, 'src-renderer/{host,state,ui,actio
 export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
   { files: ['broker/domain/yaml/**'], may: ['npm:{zod,yaml,js-yaml}', 'broker/domain/**'] },
   { files: ['broker/domain/**'], may: ['npm:{zod,@exodus/bytes}', 'broker/domain/yaml/**'] },
-  { files: ['broker/**'], may: ['npm:{zod,fflate}', ...NODE] },
+  { files: ['broker/**'], may: ['npm:{zod,fflate,@peculiar/*}', ...NODE] },
 
   { files: ['src-main/features/*/model/**'], may: [...PURE, PURE_PACKAGES] },
   { files: CONTRACTS, may: PURE },
@@ -48,7 +48,7 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
     files: ['src-renderer/ui/**'],
     may: [
       REACT,
-      'npm:{d3-shape,diff,lucide-react,@codemirror/*,@lezer/*}',
+      'npm:{d3-shape,diff,lucide-react,@exodus/bytes,@codemirror/*,@lezer/*}',
       'broker/domain/**',
       'src-renderer/styles/**',
     ],

@@ -36,7 +36,7 @@ export type DesignSource = z.infer<typeof DesignSource>;
 
 export const DesignTraffic = z.object({
   at: z.enum(['off', 'on']),
-  /** The share of messages that were examined; the others were only counted. 1 means all. */
+  /** The share of the traffic that was examined. 1 means all. */
   sampled: z.number(),
   perSecond: z.number(),
   /** Planned subjects that have traffic. */

@@ -21,10 +21,7 @@ export const sampling = {
       seen: z.object({ subjects: z.number().int(), messages: z.number().int() }),
     }),
   }),
-  /**
-   * The message rate of each planned subject, measured with a subscription to all subjects. Above 20,000 messages per
-   * second, only a sample of the messages is examined; the field `sampled` gives its share.
-   */
+  /** The message rate of each planned subject. Of busy servers it examines a share, which `sampled` gives. */
   'design.traffic': topic({ past: 'none', params: z.object({ id: DesignId }), value: DesignTraffic }),
   /** Publishes generated messages on the design's subjects at their planned rates, for the given time. */
   'design.simulate': command({

@@ -1,9 +1,14 @@
 import { expect, test } from 'vitest';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import { discover } from './discover.ts';
+import { SeenTree } from './traffic/seen-tree.ts';
 
 const nothing: LiveAssets = { streams: [], consumers: [], mappings: [], roles: [], silent: [], messages: {} };
-const seen = (subjects: string[]) => subjects.map((subject) => ({ subject, perSecond: 2, size: 100 }));
+function seen(subjects: string[]) {
+  const tree = new SeenTree();
+  for (const subject of subjects) tree.add(subject, { messages: 2, bytes: 200 });
+  return { tree, seconds: 1 };
+}
 
 test('turns numbers, ids and dates into typed placeholders and keeps words', () => {
   const uuid = (n: number): string => `3f0c6b1e-8a52-4d0e-9a35-0d1d5c4f7a1${n}`;
@@ -21,8 +26,6 @@ test('turns numbers, ids and dates into typed placeholders and keeps words', () 
       'sensors.2.t',
       'days.2026-01-01.sum',
       'days.2026-01-02.sum',
-      '$JS.API.INFO',
-      '_INBOX.x',
     ]),
     'x',
   );

@@ -5,16 +5,7 @@ import { withoutServerFields, type LiveAssets } from '#features/design/model/com
 import { emptyDesign, type Design, type Placeholder, type PlannedSubject } from '#features/design/model/document.ts';
 import { placeholderAccepts } from '#features/design/model/placeholder.ts';
 import { isRelay } from './rename/relay.ts';
-import { newLevel, overlay, SeenTree, tokensOf, type Level, type Seen } from './traffic/seen-tree.ts';
-
-/** A concrete subject that was seen on the cluster, and its traffic. */
-export interface SeenSubject {
-  subject: string;
-  /** Messages per second; 0 if the subject is only known from stored messages. */
-  perSecond: number;
-  /** Usual size of a payload in bytes; 0 if there was none. */
-  size: number;
-}
+import { newLevel, overlay, tokensOf, type Level, type Seen, type SeenTree } from './traffic/seen-tree.ts';
 
 /** A token that Jetlab suggests as a placeholder, for the user to confirm. */
 export interface Inference {
@@ -42,11 +33,10 @@ const GENERATED = /^(?=.*\d)[A-Za-z0-9_-]{6,}$/;
  */
 export function discover(
   live: LiveAssets,
-  seen: readonly SeenSubject[] | { tree: SeenTree; seconds: number },
+  { tree, seconds }: { tree: SeenTree; seconds: number },
   name: string,
   { withBuckets = false } = {},
 ): { design: Design; inferences: Inference[]; seen: Map<string, Seen> } {
-  const { tree, seconds } = 'tree' in seen ? seen : { tree: treeOf(seen), seconds: 1 };
   for (const stream of live.streams) {
     for (const subject of stream.subjects ?? []) {
       // Add each stream subject that has no wildcards to the design, even if no message was seen on it.
@@ -93,15 +83,6 @@ export function discover(
     inferences,
     seen: found,
   };
-}
-
-function treeOf(seen: readonly SeenSubject[]): SeenTree {
-  const tree = new SeenTree();
-  for (const { subject, perSecond, size } of seen) {
-    if (subject.startsWith('$') || subject.startsWith('_')) continue;
-    tree.add(subject, { messages: perSecond, bytes: perSecond * size });
-  }
-  return tree;
 }
 
 function collect(

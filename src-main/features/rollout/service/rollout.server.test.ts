@@ -68,6 +68,7 @@ test('applies, compares, simulates, discovers and changes a design on a real clu
   const again = parseDesign(found.text).design;
   expect(again?.streams.map((stream) => stream.name)).toEqual(['DEAD_LETTERS', 'ORDERS', 'PAYMENTS', 'RESERVATIONS']);
   expect(again?.subjects.map((subject) => subject.subject)).toContain('orders.{orderName}.{orderId}.created');
+  expect(again?.subjects.filter(({ subject }) => /^[$_]/.test(subject))).toEqual([]);
   expect(found.inferences.map((inference) => [inference.path, inference.type])).toContainEqual(['orders.*', 'enum']);
   await Promise.all([application.close(), asCheckout.close()]);
 

@@ -1,5 +1,6 @@
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import type { PublishDraft } from '#features/message/model/publish-draft.ts';
+import { bytesOf } from '#renderer/ui/base64.ts';
 
 /** An existing message, or just a subject, from which the Publish drawer can be filled. */
 export interface PublishedMessage {
@@ -43,10 +44,6 @@ export function textOf(base64: string): string | null {
   } catch {
     return null;
   }
-}
-
-function bytesOf(base64: string): Uint8Array {
-  return Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
 }
 
 function literal(text: string): string {

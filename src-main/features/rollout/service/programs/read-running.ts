@@ -4,6 +4,7 @@ import type { Target } from '#features/target/service/target.ts';
 import { discover } from '../../model/discover.ts';
 import { rolloutError } from '../../model/errors.ts';
 import type { DesignNames, Running } from '../../model/programs/running.ts';
+import { SeenTree } from '../../model/traffic/seen-tree.ts';
 import type { Applier } from '../apply/applier.ts';
 
 /** Reads what runs on the lab. It remembers the backlogs, to say how they grow from one reading to the next. */
@@ -64,7 +65,7 @@ export class RunningReader {
         streams,
         consumers: durable,
         mappings,
-      } = discover(await this.#applier.live(), [], '', { withBuckets: true }).design;
+      } = discover(await this.#applier.live(), { tree: new SeenTree(), seconds: 1 }, '', { withBuckets: true }).design;
       this.#assets = { key, found: { streams, consumers: durable, mappings } };
     }
     return { ...flows, ...this.#assets.found, at, stored, backlogs: Object.fromEntries(backlogs) };

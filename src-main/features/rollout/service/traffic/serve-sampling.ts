@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { connect } from '@nats-io/transport-node';
 import { clientOptions } from '#broker/login/index.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
@@ -11,11 +12,13 @@ import { serve, type Served } from '#platform/rpc/serve.ts';
 import { sampling } from '../../contract/sampling.ts';
 import { discover } from '../../model/discover.ts';
 import { rolloutError } from '../../model/errors.ts';
+import { SeenTree } from '../../model/traffic/seen-tree.ts';
 import type { Applier } from '../apply/applier.ts';
 import { addPrograms } from '../programs/add-programs.ts';
-import { sampleTraffic } from './sample-traffic.ts';
+import { trafficOf } from './rates.ts';
+import { isInternal, Sampler } from './sampler.ts';
 import { SimulationRun } from './simulation.ts';
-import { trafficOf } from './traffic-source.ts';
+import { allStoredSubjects } from './stored-subjects.ts';
 
 interface SamplingParts {
   reader: DesignReader;
@@ -33,14 +36,30 @@ export function serveSampling({ reader, target, applier, clientUrls }: SamplingP
 
   async function discoverDesign(input: InputOf<'design.discover'>): Promise<OutputOf<'design.discover'>> {
     const live = await applier.live();
-    const { seen, messages } = await sampleTraffic(target.run, live, input.seconds);
-    const { design: found, inferences } = discover(live, seen, input.name ?? 'discovered', {
+    const { run } = target;
+    const tree = new SeenTree();
+    const subjects = new Set((await allStoredSubjects(run, live)).filter((subject) => !isInternal(subject)));
+    for (const subject of subjects) tree.add(subject, { messages: 0 });
+    let [messages, seconds] = [0, 1];
+    if (input.seconds > 0) {
+      const sampler = new Sampler({
+        connection: run.account.pick('the traffic'),
+        take({ subject, data }) {
+          messages += 1;
+          subjects.add(subject);
+          tree.add(subject, { bytes: data.length });
+        },
+      });
+      await delay(input.seconds * 1_000, undefined, { signal: run.over.signal }).finally(() => sampler.close());
+      seconds = sampler.listenedMs / 1_000;
+    }
+    const { design: found, inferences } = discover(live, { tree, seconds }, input.name ?? 'discovered', {
       withBuckets: input.withBuckets ?? false,
     });
     return {
       text: printDesign(await addPrograms(found, { target, applier })),
       inferences,
-      seen: { subjects: seen.length, messages },
+      seen: { subjects: subjects.size, messages },
     };
   }
 

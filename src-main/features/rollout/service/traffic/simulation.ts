@@ -26,7 +26,7 @@ interface Publication {
 
 /**
  * Simulates a design's traffic over one client connection. Publishes on each subject at its planned rate and size, with
- * generated values for the placeholders.
+ * generated values for the placeholders. Unlike Play, it publishes into the user's own account and streams.
  */
 export class SimulationRun {
   readonly status: Cell<Simulation> = new Cell<Simulation>({ at: 'idle' });

@@ -5,7 +5,6 @@ import { z } from 'zod';
 import { replaceFile, unwritable } from '#broker/files/index.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import { commandError } from '#domain/command-errors.ts';
-import { isAckSubject } from '#domain/consumer/ack-subject.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { checkSubject, describeSubjectProblem, subjectMatches } from '#domain/subject/subject.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
@@ -14,7 +13,6 @@ import { withFlows } from '#features/design/model/flow/with-flows.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import type { DesignReader } from '#features/design/service/design-reader.ts';
 import { asText } from '#features/kv/service/import/parsed-key.ts';
-import { isForEverything } from '#features/message/model/passing.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { openTaskConnection } from '#features/target/service/task-connection.ts';
 import { Cell } from '#platform/rpc/cell.ts';
@@ -26,9 +24,9 @@ import { SeenTree } from '../../model/traffic/seen-tree.ts';
 import { TrafficReport, TrafficRow, TrafficWatch } from '../../model/traffic/traffic.ts';
 import type { Applier } from '../apply/applier.ts';
 import { addPrograms } from '../programs/add-programs.ts';
-import { BoundedListener } from './bounded-listener.ts';
-import { allStoredSubjects } from './sample-traffic.ts';
+import { Sampler } from './sampler.ts';
 import { SeenClients } from './seen-clients.ts';
+import { allStoredSubjects } from './stored-subjects.ts';
 
 const NOTIFY_MS = 500;
 /** How often the observed traffic is saved, in case the host exits. */
@@ -53,7 +51,7 @@ interface Running {
   watched: string;
   tree: SeenTree;
   connection: NatsConnection;
-  listener: BoundedListener;
+  sampler: Sampler;
   clients: SeenClients;
   timers: NodeJS.Timeout[];
   release(): void;
@@ -115,9 +113,6 @@ export class TrafficService {
       error: null,
     };
     const take = (message: Msg): void => {
-      // Skip the subjects of the servers, of buckets and of replies.
-      if (/^[$_]/.test(message.subject) && !/^[$_]/.test(subject)) return;
-      if (isForEverything(subject) && isAckSubject(message.reply)) return;
       started.messages += 1;
       tree.add(message.subject, { bytes: message.data.length, text: () => asText(message.data) });
     };
@@ -125,9 +120,9 @@ export class TrafficService {
       started.error = toErrorData(translateClientError(error, { request: 'the traffic' }), 'traffic.start');
       void this.#stop();
     };
-    const listener = new BoundedListener({ connection, subject, take, onError });
+    const sampler = new Sampler({ connection, subject, take, onError });
     const notify = (): void => {
-      started.share = Math.min(1, listener.listenedMs / Math.max(1, Date.now() - startedAt));
+      started.share = Math.min(1, sampler.listenedMs / Math.max(1, Date.now() - startedAt));
       this.#watch.set({ ...started }, 'measure');
       if (Date.now() >= started.until) void this.#stop();
     };
@@ -135,7 +130,7 @@ export class TrafficService {
       watched: subject,
       tree,
       connection,
-      listener,
+      sampler,
       release,
       clients: new SeenClients(target, subject),
       timers: [setInterval(notify, NOTIFY_MS), setInterval(() => void this.#save().catch(() => undefined), SAVE_MS)],
@@ -150,7 +145,7 @@ export class TrafficService {
     const watch = this.#watch.value;
     if (running === null || watch.at === 'idle') return;
     for (const timer of running.timers) clearInterval(timer);
-    running.listener.close();
+    running.sampler.close();
     await running.clients.close();
     // Another call has stopped the watch meanwhile.
     if (this.#running !== running) return;
@@ -186,13 +181,13 @@ export class TrafficService {
     return { ...observed, text, ...againstPlan(observed.rows, design) };
   }
 
-  async #observe({ tree, listener, clients, watched }: Running): Promise<ObservedTraffic> {
+  async #observe({ tree, sampler, clients, watched }: Running): Promise<ObservedTraffic> {
     const { target, applier } = this.#options;
     const live = await applier.live();
     for (const subject of await allStoredSubjects(target.run, live)) {
       if (subjectMatches(subject, watched)) tree.add(subject, { messages: 0 });
     }
-    const seconds = Math.max(0.1, listener.listenedMs / 1_000);
+    const seconds = Math.max(0.1, sampler.listenedMs / 1_000);
     const { design, inferences, seen } = discover(live, { tree, seconds }, 'discovered');
     const rows = [...seen].map(([subject, { messages, bytes, payloads }]): TrafficRow => ({
       subject,

@@ -1,38 +1,12 @@
-import { setTimeout as delay } from 'node:timers/promises';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { TargetSession } from '#features/target/service/target.ts';
-import type { SeenSubject } from '../../model/discover.ts';
 import { isRelay } from '../../model/rename/relay.ts';
-import { TrafficSample } from './traffic-sample.ts';
 
 /** Maximum number of subjects read from each stream. The API returns at most 100,000. */
 const SUBJECTS_OF_STREAM = 20_000;
 const SUBJECTS_IN_ALL = 100_000;
 const TIMEOUT_MS = 3_000;
-
-/** Collects the subjects of stored messages, and of the messages that are published during a few seconds. */
-export async function sampleTraffic(
-  run: TargetSession,
-  live: LiveAssets,
-  seconds: number,
-): Promise<{ seen: SeenSubject[]; messages: number }> {
-  const stored = await allStoredSubjects(run, live);
-  const seen = new Map(stored.map((subject): [string, SeenSubject] => [subject, { subject, perSecond: 0, size: 0 }]));
-  if (seconds === 0) return { seen: [...seen.values()], messages: 0 };
-  const sample = new TrafficSample(run.account.pick('the traffic'));
-  try {
-    await delay(seconds * 1_000, undefined, { signal: run.over.signal });
-    const { subjects, messages, share } = sample.take();
-    for (const [subject, { messages: count, bytes }] of subjects) {
-      const perSecond = count / seconds / (share || 1);
-      seen.set(subject, { subject, perSecond, size: Math.round(bytes / count) });
-    }
-    return { seen: [...seen.values()], messages };
-  } finally {
-    sample.close();
-  }
-}
 
 /**
  * Returns the subjects of the messages stored in the streams, including subjects that have not been used for a long

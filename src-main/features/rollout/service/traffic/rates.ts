@@ -4,26 +4,81 @@ import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { DesignFiles } from '#features/design/service/design-files.ts';
 import type { DesignReader } from '#features/design/service/design-reader.ts';
-import type { Target } from '#features/target/service/target.ts';
+import type { Target, TargetSession } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { forEachInTurns } from '#platform/rpc/turns.ts';
-import { openSample, type Sample } from './open-sample.ts';
+import { isInternal, Sampler } from './sampler.ts';
 
 const EVERY_MS = 1_000;
-/** The number of seconds over which each rate is computed, so that subjects with few messages get a rate too. */
-const SECONDS = 4;
+/** The number of seconds over which each rate is computed: one interval of the sampler. */
+const SECONDS = 5;
 const UNPLANNED_SHOWN = 30;
 
 const OFF: DesignTraffic = { at: 'off', sampled: 1, perSecond: 0, rates: [], unplanned: [] };
 
+/** The messages on each subject since the last count, and the share of the traffic that they are. */
+interface Counter {
+  take(): Promise<{ subjects: Map<string, number>; share: number }>;
+  close(): void;
+}
+
+interface Second {
+  planned: Map<string, number>;
+  unplanned: Map<string, number>;
+  messages: number;
+  share: number;
+}
+
+/**
+ * In the lab, the links count what applications publish. The sampler is the last choice, because it subscribes: a
+ * request that nobody answers then times out instead of failing with "no responders".
+ */
+async function openCounter(run: TargetSession): Promise<Counter> {
+  const counts = await run.countPublishes?.();
+  let subjects = new Map<string, number>();
+  const add = (subject: string, messages = 1) => void subjects.set(subject, (subjects.get(subject) ?? 0) + messages);
+  const taken = (share: number) => {
+    const before = subjects;
+    subjects = new Map();
+    return { subjects: before, share };
+  };
+  if (!counts) {
+    const sampler = new Sampler({ connection: run.account.pick('the traffic'), take: ({ subject }) => add(subject) });
+    let before = { at: performance.now(), listenedMs: 0 };
+    return {
+      async take() {
+        const { at, listenedMs } = before;
+        before = { at: performance.now(), listenedMs: sampler.listenedMs };
+        return taken(Math.min(1, Math.ceil(before.listenedMs - listenedMs + 1) / (before.at - at)));
+      },
+      close: () => sampler.close(),
+    };
+  }
+  return {
+    async take() {
+      let all = 0;
+      for (const { subject, messages } of await counts.take()) {
+        if (isInternal(subject)) continue;
+        all += messages;
+        add(subject, messages);
+      }
+      // The links count the subjects beyond their limit under the empty name.
+      const unnamed = subjects.get('') ?? 0;
+      subjects.delete('');
+      return taken(all === 0 ? 1 : 1 - unnamed / all);
+    },
+    // An error means that the lab has stopped.
+    close: () => void counts.end().catch(() => undefined),
+  };
+}
+
 /** Measures the rates of a design's subjects. It does so only while a window watches the result. */
 export function trafficOf(target: Target, reader: DesignReader, id: string): Cell<DesignTraffic> {
   let timer: NodeJS.Timeout | null = null;
-  let sample: Promise<Sample> | null = null;
+  let sample: Promise<Counter> | null = null;
   let sampledRun: unknown = null;
   const patterns = patternsOf(reader, id);
-  const windows: { planned: Map<string, number>; unplanned: Map<string, number>; messages: number; share: number }[] =
-    [];
+  const windows: Second[] = [];
 
   const closeSample = (): void => {
     sample?.then((open) => open.close()).catch(() => undefined);
@@ -42,18 +97,20 @@ export function trafficOf(target: Target, reader: DesignReader, id: string): Cel
       return;
     }
     try {
-      sample ??= openSample(run);
+      sample ??= openCounter(run);
       const sampled = sample;
-      const { subjects, messages, share } = await (await sampled).take();
+      const { subjects, share } = await (await sampled).take();
       const index = subjects.size === 0 ? new PatternIndex<string>() : await patterns();
       // Stop if this sample has been ended or replaced in the meantime.
       if (sample !== sampled) return;
       const planned = new Map<string, number>();
       const unplanned = new Map<string, number>();
-      for (const [subject, seen] of subjects) {
+      let messages = 0;
+      for (const [subject, count] of subjects) {
+        messages += count;
         const found = index.colliding(subject);
-        if (found.size === 0) unplanned.set(subject, seen.messages);
-        for (const item of found) planned.set(item, (planned.get(item) ?? 0) + seen.messages);
+        if (found.size === 0) unplanned.set(subject, count);
+        for (const item of found) planned.set(item, (planned.get(item) ?? 0) + count);
       }
       windows.push({ planned, unplanned, messages, share });
       if (windows.length > SECONDS) windows.shift();
@@ -100,20 +157,17 @@ function patternsOf(reader: DesignReader, id: string): () => Promise<PatternInde
   };
 }
 
-function sumOf(
-  windows: readonly { planned: Map<string, number>; unplanned: Map<string, number>; messages: number; share: number }[],
-): DesignTraffic {
-  const seconds = (windows.length * EVERY_MS) / 1_000;
+function sumOf(windows: readonly Second[]): DesignTraffic {
+  const share = windows.reduce((sum, window) => sum + window.share, 0) / windows.length;
+  const seconds = Math.max(1, share * windows.length * EVERY_MS) / 1_000;
   const messages = windows.reduce((sum, window) => sum + window.messages, 0);
-  const examined = windows.reduce((sum, window) => sum + window.messages * window.share, 0);
-  const share = messages === 0 ? 1 : examined / messages;
   const rates = (key: 'planned' | 'unplanned'): { subject: string; perSecond: number }[] => {
     const sums = new Map<string, number>();
     for (const window of windows)
       for (const [subject, count] of window[key]) sums.set(subject, (sums.get(subject) ?? 0) + count);
     return [...sums].map(([subject, count]) => ({
       subject,
-      perSecond: Math.round((count / seconds / share) * 10) / 10,
+      perSecond: Math.round((count / seconds) * 10) / 10,
     }));
   };
   return {

@@ -1,20 +1,25 @@
 import type { Msg, NatsConnection, Subscription } from '@nats-io/nats-core';
+import { isAckSubject } from '#domain/consumer/ack-subject.ts';
+import { isForEverything } from '#features/message/model/passing.ts';
 import { takeUpTo } from '#platform/nats/take-up-to.ts';
 
 const EVERY_MS = 5_000;
-/** The maximum number of messages that the listener lets the server send to it in one interval. */
+/** The maximum number of messages that the sampler lets the server send to it in one interval. */
 const MAX_MESSAGES = 5_000;
 const MAX_BYTES = 5_000_000;
 const MIN_MESSAGES = 50;
 
+/** Whether a subject is one of the servers, of buckets or of replies. */
+export const isInternal = (subject: string): boolean => /^[$_]/.test(subject);
+
 /**
- * Subscribes with a message limit per interval, which the server enforces by sending no more until the next interval.
+ * Samples what applications publish. It subscribes with a message limit per interval, which the server enforces.
  * A quiet cluster is observed completely, a busy one for a part of each interval.
  *
  *     quiet  |============================|============================|
  *     busy   |====                        |=====                       |
  */
-export class BoundedListener {
+export class Sampler {
   /** The total time spent listening. */
   #listenedMs = 0;
   #bytes = 0;
@@ -29,14 +34,14 @@ export class BoundedListener {
 
   constructor(options: {
     connection: NatsConnection;
-    subject: string;
+    subject?: string;
     take(message: Msg): void;
-    onError(error: Error): void;
+    onError?(error: Error): void;
   }) {
     this.#connection = options.connection;
-    this.#subject = options.subject;
+    this.#subject = options.subject ?? '>';
     this.#take = options.take;
-    this.#onError = options.onError;
+    this.#onError = options.onError ?? (() => this.close());
     this.#listen();
     this.#timer = setInterval(() => this.#listen(), EVERY_MS);
   }
@@ -68,7 +73,8 @@ export class BoundedListener {
         if (error) return this.#onError(error);
         this.#received += 1;
         this.#bytes += message.data.length;
-        this.#take(message);
+        if (isInternal(message.subject) && !isInternal(this.#subject)) return;
+        if (!(isForEverything(this.#subject) && isAckSubject(message.reply))) this.#take(message);
       },
     });
     this.#subscription = subscription;
