@@ -77,12 +77,12 @@ function long(name: string, include: string[], exclude: string[], maxWorkers: nu
  * servers and workspaces, a new machine, damaged disks, and bulk imports and exports.
  */
 const EXTENDED = [
-  'broker/cluster/sites.server.test.ts',
+  'broker/cluster/lab/sites.server.test.ts',
   'src-main/features/codegen/model/programs.server.test.ts',
   'broker/experiment/**/*.server.test.ts',
-  'broker/fault/{site,storage}-faults.server.test.ts',
-  'broker/link/leak-guard.server.test.ts',
-  'broker/provision/*.server.test.ts',
+  'broker/cluster/fault/{site,storage}-faults.server.test.ts',
+  'broker/cluster/link/leak-guard.server.test.ts',
+  'broker/cluster/provision/*.server.test.ts',
   'src-main/features/{design,rollout,play,experiment,project,teaching,access,listener,lab-state,connection}/service/**/*.server.test.ts',
   'src-main/features/fault/service/recovery/*.server.test.ts',
   'src-main/features/program/service/debug.server.test.ts',
@@ -98,7 +98,7 @@ const EXTENDED = [
 /** Tests that generate random scenarios and compare Jetlab's predictions with what real servers do. */
 const PREDICTIONS = [
   '{broker,src-main}/**/*.predictions.test.ts',
-  'broker/domain/{consumer,stream,subject}/**/*.server.test.ts',
+  'broker/basics/{nats,subject}/**/*.server.test.ts',
   'src-main/features/{config,consumer,stream}/model/**/*.server.test.ts',
 ];
 

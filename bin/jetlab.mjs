@@ -54,7 +54,7 @@ function isClient() {
   );
 }
 
-/** Enables Node's compile cache, in the folder that broker/provision/cache-dir.ts uses. Node 20 has no such cache. */
+/** Enables Node's compile cache, in the folder that broker/cluster/provision/cache-dir.ts uses. Node 20 has no such cache. */
 function keepCompiledCode() {
   const { enableCompileCache } = builtin('module');
   if (!enableCompileCache) return;

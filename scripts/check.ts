@@ -22,7 +22,7 @@ const TYPED = [
   'src-main/tsconfig.source.json',
   'scripts/tsconfig.source.json',
   'src-renderer/tsconfig.source.json',
-  'broker/domain/tsconfig.json',
+  'broker/tsconfig.pure.json',
   'src-main/preload/tsconfig.json',
 ];
 

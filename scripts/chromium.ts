@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { delimiter, isAbsolute, join } from 'node:path';
 import { chromium } from '@playwright/test';
-import type { Progress } from '#broker/provision/index.ts';
+import type { Progress } from '#broker/cluster/provision/index.ts';
 import { packageBin } from './console/package-bin.ts';
 import { runQuietly } from './console/run.ts';
 import { installDebianChromium } from './install-debian-chromium.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import { cacheDir, resolveServerProgram } from '#broker/provision/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { cacheDir, resolveServerProgram } from '#broker/cluster/provision/index.ts';
 import { ChromiumMissing, ensureChromium } from './chromium.ts';
 import { StepLine } from './console/step-line.ts';
 

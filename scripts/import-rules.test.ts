@@ -49,18 +49,24 @@ test('no files import each other in a cycle, not even through a lazy import', ()
 });
 
 test.each([
-  ['broker/domain/lab/x.ts', 'node:fs'],
-  ['broker/domain/lab/x.ts', '../../link/link.ts'],
-  ['broker/domain/lab/x.ts', 'yaml'],
-  ['broker/link/x.ts', 'electron'],
-  ['broker/link/x.ts', '#features/kv/model/kv-key.ts'],
-  ['broker/link/x.ts', '../testing/index.ts'],
+  ['broker/cluster/lab/model/x.ts', 'node:fs'],
+  ['broker/cluster/lab/model/x.ts', '../../link/link.ts'],
+  ['broker/cluster/lab/model/x.ts', 'yaml'],
+  ['broker/cluster/link/x.ts', 'electron'],
+  ['broker/cluster/link/x.ts', '#features/kv/model/kv-key.ts'],
+  ['broker/cluster/link/x.ts', '#broker/testing/index.ts'],
+  ['broker/basics/text/x.ts', '../node/files/index.ts'],
+  ['broker/basics/node/x.ts', '#broker/cluster/lab/model/node.ts'],
+  ['broker/cluster/link/x.ts', '#broker/observe/call/call-log.ts'],
+  ['broker/cluster/fault/model/x.ts', '#broker/observe/call/model/call.ts'],
+  ['broker/observe/call/x.ts', '#broker/experiment/index.ts'],
+  ['broker/experiment/x.ts', '#broker/embed/index.ts'],
   ['src-main/features/kv/model/x.ts', 'rxjs'],
   ['src-main/features/kv/model/x.ts', 'yaml'],
   ['src-main/features/kv/service/x.ts', 'yaml'],
   ['src-main/features/kv/model/x.ts', '../service/entries.ts'],
   ['src-main/features/kv/contract/x.ts', 'ws'],
-  ['src-main/features/kv/contract/x.ts', '#broker/link/link.ts'],
+  ['src-main/features/kv/contract/x.ts', '#broker/cluster/link/link.ts'],
   ['src-main/features/kv/service/x.ts', 'electron'],
   ['src-main/features/kv/service/x.ts', '../cli/kv.ts'],
   ['src-main/features/stream/service/x.ts', '#features/cluster/service/lab-service.ts'],
@@ -82,7 +88,7 @@ test.each([
   ['src-renderer/app/x.ts', '#renderer/features/design/index.ts'],
   ['src-renderer/features/timeline/x.ts', '#renderer/app/App.tsx'],
   ['src-renderer/features/timeline/x.ts', '#renderer/features/cluster/view.ts'],
-  ['e2e/x.ts', '#broker/link/link.ts'],
+  ['e2e/x.ts', '#broker/cluster/link/link.ts'],
 ])('%s may not import %s', (file, specifier) => {
   expect(checkImport(file, resolveImport(file, specifier))).not.toBeNull();
 });

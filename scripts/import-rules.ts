@@ -5,8 +5,14 @@
  * anything.
  */
 
+/** The floors of `broker`, from the bottom. Each imports only those below it. */
+const FLOORS = ['basics', 'cluster', 'observe', 'experiment', 'embed'];
+/** The parts of `broker` without I/O: the basics, except for those that need Node, and the model of each subject. */
+const PURE_BASICS = 'broker/basics/{*.ts,!(node)/**}';
+const PURE_BROKER = [PURE_BASICS, 'broker/**/model/**'];
+
 /** Code without I/O, which runs in the host, the command line and the window. */
-const PURE = ['npm:zod', 'broker/domain/**', 'src-main/features/*/model/**'];
+const PURE = ['npm:zod', ...PURE_BROKER, 'src-main/features/*/model/**'];
 const CONTRACTS = [
   'src-main/features/*/contract{.ts,/**}',
   'src-main/features/{contracts,contract-names}.ts',
@@ -24,9 +30,26 @@ const WINDOW = [...PURE, ...CONTRACTS, REACT, 'src-renderer/{host,state,ui,actio
 
 /** Files that match `files` may import what matches `may`. The first row that matches a file applies to it. */
 export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
-  { files: ['broker/domain/yaml/**'], may: ['npm:{zod,yaml,js-yaml}', 'broker/domain/**'] },
-  { files: ['broker/domain/**'], may: ['npm:{zod,@exodus/bytes}', 'broker/domain/yaml/**'] },
-  { files: ['broker/**'], may: ['npm:{zod,fflate,@peculiar/*}', ...NODE] },
+  { files: ['broker/basics/yaml/**'], may: ['npm:{zod,yaml,js-yaml}', PURE_BASICS] },
+  { files: [PURE_BASICS], may: ['npm:{zod,@exodus/bytes}', PURE_BASICS] },
+  ...FLOORS.flatMap((floor, at) => {
+    const below = FLOORS.slice(0, at).map((other) => `broker/${other}`);
+    const models = `broker/${floor}/**/model/**`;
+    return [
+      { files: [models], may: ['npm:zod', PURE_BASICS, ...below.map((other) => `${other}/**/model/**`)] },
+      {
+        files: [`broker/${floor}/**`],
+        may: [
+          'node:*',
+          'npm:{zod,fflate,@nats-io/*,@peculiar/*}',
+          PURE_BASICS,
+          models,
+          ...below.map((other) => `${other}/**`),
+        ],
+      },
+    ];
+  }),
+  { files: ['broker/index.ts'], may: ['broker/**'] },
 
   { files: ['src-main/features/*/model/**'], may: [...PURE, PURE_PACKAGES] },
   { files: CONTRACTS, may: PURE },
@@ -49,7 +72,7 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
     may: [
       REACT,
       'npm:{d3-shape,diff,lucide-react,@exodus/bytes,@codemirror/*,@lezer/*}',
-      'broker/domain/**',
+      ...PURE_BROKER,
       'src-renderer/styles/**',
     ],
   },

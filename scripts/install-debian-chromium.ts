@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
-import type { Progress } from '#broker/provision/index.ts';
+import type { Progress } from '#broker/cluster/provision/index.ts';
 
 const TIMEOUT_MS = 10 * 60_000;
 

@@ -29,7 +29,7 @@ import { resolveImport } from './source-imports.ts';
 /** What belongs to a feature besides its folders in `src-main/features` and `src-renderer/features`. */
 const OWN: Record<string, readonly string[]> = {
   design: ['resources/designs', 'src-renderer/features/designer.ts'],
-  experiment: ['broker/domain/experiment', 'broker/experiment', 'resources/experiments', 'resources/samples'],
+  experiment: ['broker/experiment', 'resources/experiments', 'resources/samples'],
   teaching: ['resources/lessons', 'resources/lectures', 'src-renderer/class.html'],
 };
 
@@ -39,12 +39,12 @@ const SHARED = [
   'src-renderer/state/stored-drafts{,.test}.ts',
   'src-main/cli/{assistant-guard,cancel-pipe}.ts',
   'src-main/platform/workspace/cancel-by-input.ts',
-  'broker/domain/server-config/conf-number.ts',
+  'broker/basics/nats/server-config/conf-number.ts',
   'src-main/features/design/model/sample-payload.ts',
-  'broker/domain/limits/written-limits.ts',
+  'broker/cluster/limits/model/written-limits.ts',
   'src-main/features/config/model/asset-change.ts',
   'src-main/platform/workspace/files/{watch-folder,yaml/yaml-store}.ts',
-  'broker/domain/{yaml/file-problem,text/junit,program/situations}.ts',
+  'broker/{basics/yaml/file-problem,basics/text/junit,observe/verdict/model/situations}.ts',
   'src-main/features/program/model/try-settings.ts',
 ];
 
@@ -139,7 +139,7 @@ function allowUnusedExports(copy: string, bases: readonly string[]): void {
   const files = [
     ...bases.map((base) => `src-*/features/${base}/**`),
     '**/testing/**',
-    'broker/domain/yaml/syntax-tree.ts',
+    'broker/basics/yaml/syntax-tree.ts',
   ];
   const ignoreIssues = Object.fromEntries(files.map((pattern) => [pattern, ['exports', 'types']]));
   writeFileSync(join(copy, 'knip.json'), JSON.stringify({ ...knip, ignoreIssues }));

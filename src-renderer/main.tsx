@@ -1,6 +1,6 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
-import { quoteFor } from '#domain/text/shell-word.ts';
+import { quoteFor } from '#basics/text/shell-word.ts';
 import './styles/tokens.css';
 import './styles/base.css';
 import { toastRefusal } from './actions/toast-refusal.ts';

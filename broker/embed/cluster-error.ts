@@ -1,4 +1,4 @@
-import { isJetlabError, type ErrorCode } from '#domain/errors.ts';
+import { isJetlabError, type ErrorCode } from '#basics/errors/errors.ts';
 import type * as api from './api.d.ts';
 
 const LOOK_AT_LOGS =

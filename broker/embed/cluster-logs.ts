@@ -1,8 +1,8 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { compareNodes, isNodeName } from '#domain/lab/node-name.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { parseLogLine, type ParsedLine } from '../server/log-line.ts';
+import { compareNodes, isNodeName } from '#broker/cluster/lab/model/node-name.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { parseLogLine, type ParsedLine } from '#broker/cluster/server/log-line.ts';
 
 /** The lines that each server has logged. */
 export type ClusterLogs = ReadonlyMap<NodeName, string[]>;

@@ -1,10 +1,10 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import { consumerGroupId, META_GROUP, streamGroupId } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { portsIn } from '../cluster/cluster-layout.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import type { ClusterContext, FaultInjector } from '../fault/index.ts';
-import { jetStreamOn } from '../jetstream/ask-once.ts';
+import type { ClusterContext, FaultInjector } from '#broker/cluster/fault/index.ts';
+import { jetStreamOn } from '#broker/cluster/jetstream/ask-once.ts';
+import { portsIn } from '#broker/cluster/lab/cluster-layout.ts';
+import type { Cluster } from '#broker/cluster/lab/cluster.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { consumerGroupId, META_GROUP, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { ClusterError } from './cluster-error.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
 

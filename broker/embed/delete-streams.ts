@@ -1,4 +1,4 @@
-import type { jetStreamOn } from '../jetstream/ask-once.ts';
+import type { jetStreamOn } from '#broker/cluster/jetstream/ask-once.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
 
 const TIMEOUT_MS = 60_000;

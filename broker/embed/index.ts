@@ -1,8 +1,8 @@
 /** Entry point of `jetlab/cluster`: clusters for the tests of any project. `api.d.ts` documents its public API. */
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { LabListeners, LOCALHOST, NO_LISTENERS } from '#domain/lab/listeners.ts';
-import { cacheDir, resolveServerProgram } from '../provision/index.ts';
+import { LabListeners, LOCALHOST, NO_LISTENERS } from '#broker/cluster/link/model/listeners.ts';
+import { cacheDir, resolveServerProgram } from '#broker/cluster/provision/index.ts';
 import type * as api from './api.d.ts';
 import { ClusterError, explained } from './cluster-error.ts';
 import { ProjectProcess } from './project-process.ts';
@@ -101,8 +101,8 @@ function entries(self: string): { brokerHost: string; faultClient: string; proje
   const nodePath = join(folder, '../../bin/node-path.mjs');
   return isSource
     ? {
-        brokerHost: join(folder, '../host/main.ts'),
-        faultClient: join(folder, '../fault-client/main.ts'),
+        brokerHost: join(folder, '../observe/host/main.ts'),
+        faultClient: join(folder, '../cluster/fault-client/main.ts'),
         projectSetUp: join(folder, '../../src-main/features/project/service/test-cluster/main.ts'),
         nodePath,
       }

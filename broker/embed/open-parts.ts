@@ -2,20 +2,20 @@ import { randomBytes } from 'node:crypto';
 import { mkdir, mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { protocolsOf, type LabListeners } from '#domain/lab/listeners.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { PortBlock } from '#domain/lab/port-block.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { portsIn } from '../cluster/cluster-layout.ts';
-import { Cluster } from '../cluster/cluster.ts';
-import type { QuickElections } from '../cluster/quick-elections.ts';
-import { checkConfig } from '../config/check-config.ts';
-import { checkAdditions, findOwnListener, SYSTEM_USER } from '../config/index.ts';
-import { ClusterContext, FaultInjector } from '../fault/index.ts';
-import { launchBrokerHost, type BrokerHost } from '../host/client.ts';
-import { askJetStream } from '../jetstream/ask-once.ts';
-import { NO_LOGIN } from '../login/index.ts';
-import { claimFreeBlock, findFreeBlock } from '../ports/index.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { checkConfig } from '#broker/cluster/config/check-config.ts';
+import { checkAdditions, findOwnListener, SYSTEM_USER } from '#broker/cluster/config/index.ts';
+import { ClusterContext, FaultInjector } from '#broker/cluster/fault/index.ts';
+import { launchBrokerHost, type BrokerHost } from '#broker/cluster/host/client.ts';
+import { askJetStream } from '#broker/cluster/jetstream/ask-once.ts';
+import { portsIn } from '#broker/cluster/lab/cluster-layout.ts';
+import { Cluster } from '#broker/cluster/lab/cluster.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { QuickElections } from '#broker/cluster/lab/quick-elections.ts';
+import { protocolsOf, type LabListeners } from '#broker/cluster/link/model/listeners.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
+import { claimFreeBlock, findFreeBlock } from '#broker/cluster/ports/index.ts';
+import type { PortBlock } from '#broker/cluster/ports/model/port-block.ts';
 import { ClusterError } from './cluster-error.ts';
 import type { OpenedProject } from './project-process.ts';
 import { stepDown } from './step-down.ts';
@@ -31,7 +31,7 @@ export interface RunOptions {
   elections: 'quick' | 'server';
   project: OpenedProject | null;
   /**
-   * The entry files of the child processes: broker/host/main.ts and broker/fault-client/main.ts, or their built
+   * The entry files of the child processes: broker/observe/host/main.ts and broker/cluster/fault-client/main.ts, or their built
    * versions.
    */
   entries: { brokerHost: string; faultClient: string };

@@ -1,9 +1,9 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import { agreedLeader } from '../cluster/boot-evidence.ts';
-import { portsIn } from '../cluster/cluster-layout.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { exchangeStats } from '../cluster/exchange-stats.ts';
-import { NodeMonitor } from '../monitor/index.ts';
+import { agreedLeader } from '#broker/cluster/lab/boot-evidence.ts';
+import { portsIn } from '#broker/cluster/lab/cluster-layout.ts';
+import type { Cluster } from '#broker/cluster/lab/cluster.ts';
+import { exchangeStats } from '#broker/cluster/lab/exchange-stats.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { NodeMonitor } from '#broker/cluster/monitor/index.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
 
 const TIMEOUT_MS = 60_000;

@@ -2,8 +2,8 @@ import { execFile, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
-import type { AccountExtras } from '#domain/access/lab-access.ts';
-import { forkNode } from '../forked/forked-process.ts';
+import { forkNode } from '#basics/node/forked/forked-process.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 import { ClusterError } from './cluster-error.ts';
 import type { FromSetUp, ProjectSettings, ToSetUp } from './project-protocol.ts';
 

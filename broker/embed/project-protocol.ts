@@ -11,8 +11,8 @@
  *     account-written            ─►
  *                                ◄─  done | failed
  */
-import type { AccountExtras, LabAccess } from '#domain/access/lab-access.ts';
-import type { Listeners } from '#domain/lab/listeners.ts';
+import type { AccountExtras, LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import type { Listeners } from '#broker/cluster/link/model/listeners.ts';
 
 /** What a project says about its servers. */
 export interface ProjectSettings {

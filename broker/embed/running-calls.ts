@@ -1,10 +1,10 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import { callersNamed, CallFilter, MAX_PAGE, type StreamSubjects } from '#domain/call/call-log.ts';
-import type { CallClient } from '../host/call-client.ts';
+import { callersNamed, CallFilter, MAX_PAGE, type StreamSubjects } from '#broker/observe/call/model/call-log.ts';
+import type { CallClient } from '#broker/observe/host/call-client.ts';
 import type * as api from './api.d.ts';
 import { ClusterError } from './cluster-error.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 const STREAMS_MS = 1_000;
 

@@ -1,9 +1,9 @@
-import { foundingMembers } from '#domain/lab/lab-members.ts';
-import type { LabShape } from '#domain/lab/lab-shape.ts';
-import { formatChange, formatOutcome, losesData } from '#domain/member/format.ts';
-import type { MemberChange, MemberPlan } from '#domain/member/member-change.ts';
-import type { Cluster } from '../cluster/cluster.ts';
-import { MemberChanges, restoreSize } from '../member/index.ts';
+import type { Cluster } from '#broker/cluster/lab/cluster.ts';
+import type { LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import { MemberChanges, restoreSize } from '#broker/cluster/member/index.ts';
+import { formatChange, formatOutcome, losesData } from '#broker/cluster/member/model/format.ts';
+import { foundingMembers } from '#broker/cluster/member/model/lab-members.ts';
+import type { MemberChange, MemberPlan } from '#broker/cluster/member/model/member-change.ts';
 import type * as api from './api.d.ts';
 import { ClusterError } from './cluster-error.ts';
 

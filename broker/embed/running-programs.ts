@@ -1,16 +1,16 @@
 import { connect } from '@nats-io/transport-node';
-import type { Injection } from '#domain/lab/fault.ts';
-import { answersOf } from '#domain/program/answers.ts';
-import { DEFAULT_PATIENCE_MS, type Question } from '#domain/program/evidence.ts';
-import { judge } from '#domain/program/judge.ts';
-import { Trip } from '#domain/program/trip.ts';
-import type { FaultInjector } from '../fault/index.ts';
-import type { ProgramClient } from '../host/program-client.ts';
-import { awaitVerdict, readEvidence, VERDICT_TIMEOUT_MS } from '../program/index.ts';
+import type { FaultInjector } from '#broker/cluster/fault/index.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import { Trip } from '#broker/cluster/fault/model/trip.ts';
+import type { ProgramClient } from '#broker/observe/host/program-client.ts';
+import { awaitVerdict, readEvidence, VERDICT_TIMEOUT_MS } from '#broker/observe/program/index.ts';
+import { answersOf } from '#broker/observe/verdict/model/answers.ts';
+import { DEFAULT_PATIENCE_MS, type Question } from '#broker/observe/verdict/model/evidence.ts';
+import { judge } from '#broker/observe/verdict/model/judge.ts';
 import type * as api from './api.d.ts';
 import { ClusterError } from './cluster-error.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 const TIMEOUT_MS = 30_000;
 

@@ -1,8 +1,8 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { jetStreamOn } from '../jetstream/ask-once.ts';
-import { pollUntil } from '../wait/index.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import { jetStreamOn } from '#broker/cluster/jetstream/ask-once.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 
 const ELECTION_MS = 10_000;
 

@@ -5,7 +5,7 @@ import { isBuiltin } from 'node:module';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { expect, test } from 'vitest';
-import { isPortFree } from '../ports/index.ts';
+import { isPortFree } from '#broker/cluster/ports/index.ts';
 import { forAllTests } from '../testing/for-all-tests.ts';
 import { until } from '../testing/index.ts';
 import { UserProject } from './testing/open-user-project.ts';

@@ -1,5 +1,5 @@
-import { labError } from '#domain/lab/errors.ts';
-import { pollUntil } from '../wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 
 const POLL_MS = 50;
 

@@ -1,7 +1,7 @@
-import { NAMED_SHAPES, nodesOf, sitesOf, type LabSite } from '#domain/lab/lab-shape.ts';
-import { ClientProtocol } from '#domain/lab/listeners.ts';
-import { BLOCK_STEP, type PortBlock } from '#domain/lab/port-block.ts';
-import { claimFreeBlock, type ClaimedBlock } from '../ports/index.ts';
+import { NAMED_SHAPES, nodesOf, sitesOf, type LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import { ClientProtocol } from '#broker/cluster/link/model/listeners.ts';
+import { claimFreeBlock, type ClaimedBlock } from '#broker/cluster/ports/index.ts';
+import { BLOCK_STEP, type PortBlock } from '#broker/cluster/ports/model/port-block.ts';
 
 const claims = new Set<ClaimedBlock>();
 

@@ -1,4 +1,4 @@
-import { cacheDir, resolveServerProgram } from '../provision/index.ts';
+import { cacheDir, resolveServerProgram } from '#broker/cluster/provision/index.ts';
 
 /**
  * Finds a binary of nats-server 2.10, the oldest minor version that Jetlab supports. Uses JETLAB_OLD_NATS_SERVER if it

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { cacheDir, programName } from '../provision/index.ts';
+import { cacheDir, programName } from '#broker/cluster/provision/index.ts';
 
 /** The nats-server for tests: JETLAB_NATS_SERVER, or the one that `npm test` put into Jetlab's cache. */
 export function testServerProgram(): { path: string } {

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { NodeMonitor } from '#broker/monitor/index.ts';
+import { NodeMonitor } from '#broker/cluster/monitor/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { Host } from '#features/contracts.ts';
 import { makeStreams } from './lists.ts';

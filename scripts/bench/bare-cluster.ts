@@ -2,7 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { PortBlock } from '#domain/lab/port-block.ts';
+import type { PortBlock } from '#broker/cluster/ports/model/port-block.ts';
 
 /** The baseline: three nats-servers as a plain script starts them, with direct routes and direct client ports. */
 export interface BareCluster extends AsyncDisposable {

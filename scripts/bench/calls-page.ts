@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect } from '@nats-io/transport-node';
+import { formatCount } from '#basics/text/count.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { formatCount } from '#domain/text/count.ts';
 import { openBrowser } from './open-browser.ts';
 import { countFrames, framesOf } from './page-figures.ts';
 import { spread } from './statistics.ts';

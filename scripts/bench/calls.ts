@@ -1,8 +1,8 @@
 import { setTimeout as delay, setImmediate as nextTurn } from 'node:timers/promises';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, createInbox, headers, type NatsConnection } from '@nats-io/transport-node';
+import { DEFAULT_LOG_MB } from '#broker/observe/call/model/call-log.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
-import { DEFAULT_LOG_MB } from '#domain/call/call-log.ts';
 import { cpuTicks } from './processes.ts';
 import { median, spread } from './statistics.ts';
 

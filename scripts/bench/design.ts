@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { updateItem, updateSubjects } from '#features/design/model/edit/items.ts';
 import { LintSession } from '#features/design/model/lint/lint-session.ts';

@@ -1,8 +1,8 @@
 import { jetstream, jetstreamManager, type JetStreamManager } from '@nats-io/jetstream';
-import { between, node, FaultCluster } from '#broker/fault/testing/fault-cluster.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
+import { between, node, FaultCluster } from '#broker/cluster/fault/testing/fault-cluster.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { until } from '#broker/testing/index.ts';
-import type { FaultRecipe } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
 import { spread } from './statistics.ts';
 
 const n3 = node('n3');

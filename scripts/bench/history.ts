@@ -1,8 +1,8 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { Jsz } from '#broker/monitor/index.ts';
+import { Jsz } from '#broker/cluster/monitor/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { Vitals } from '#features/cluster/service/vitals.ts';
 import { RESOLUTIONS } from '#features/history/model/resolution.ts';
 import { HistoryService, MAX_CHANGING } from '#features/history/service/history-service.ts';

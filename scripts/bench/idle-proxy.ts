@@ -1,6 +1,6 @@
 import { connect, createServer, type AddressInfo, type Socket } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import { Link } from '#broker/link/index.ts';
+import { Link } from '#broker/cluster/link/index.ts';
 import { spread } from './statistics.ts';
 
 const LINKS = 60;

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstreamManager } from '@nats-io/jetstream';
-import { SYSTEM_USER } from '#broker/config/index.ts';
-import { launchLoad } from '#broker/load/index.ts';
-import { NO_LOGIN } from '#broker/login/index.ts';
-import { NodeMonitor } from '#broker/monitor/index.ts';
+import { SYSTEM_USER } from '#broker/cluster/config/index.ts';
+import { launchLoad } from '#broker/cluster/load/index.ts';
+import type { LoadFigures } from '#broker/cluster/load/model/load.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
+import { NodeMonitor } from '#broker/cluster/monitor/index.ts';
+import { raftNameOf, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { builtEntry, startTestCluster, until } from '#broker/testing/index.ts';
-import type { LoadFigures } from '#domain/lab/load.ts';
-import { raftNameOf, streamGroupId } from '#domain/lab/raft-view.ts';
 import { RaftSniffer } from '#features/election/service/raft-sniffer.ts';
 import { spread } from './statistics.ts';
 

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect } from '@nats-io/transport-node';
 import type { Page } from '@playwright/test';
-import { Pacer } from '#broker/load/index.ts';
+import { Pacer } from '#broker/cluster/load/index.ts';
 import { until } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { openBrowser } from './open-browser.ts';

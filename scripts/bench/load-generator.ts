@@ -1,10 +1,10 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import { Identities } from '#broker/experiment/client/identity.ts';
 import { runClock } from '#broker/experiment/client/run-clock.ts';
 import { RunPublisher } from '#broker/experiment/client/run-publisher.ts';
 import { OperationLog } from '#broker/experiment/history/operations.ts';
-import { NO_LOGIN } from '#broker/login/index.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
 import { spread } from './statistics.ts';
 

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import type { Page } from '@playwright/test';
-import { cacheDir } from '#broker/provision/index.ts';
+import { cacheDir } from '#broker/cluster/provision/index.ts';
 import { until } from '#broker/testing/index.ts';
 import type { SearchState } from '#features/message/model/message.ts';
 import { openBrowser } from './open-browser.ts';

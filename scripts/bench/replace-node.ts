@@ -1,7 +1,7 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import { MemberChanges } from '#broker/member/index.ts';
+import type { LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import { MemberChanges } from '#broker/cluster/member/index.ts';
 import { startTestCluster } from '#broker/testing/index.ts';
-import type { LabShape } from '#domain/lab/lab-shape.ts';
 import { spread } from './statistics.ts';
 
 const MESSAGE_BYTES = 1_000;

@@ -1,5 +1,5 @@
+import { DEFAULT_SIZE, NAMED_SHAPES, type LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
 import { startTestCluster } from '#broker/testing/index.ts';
-import { DEFAULT_SIZE, NAMED_SHAPES, type LabShape } from '#domain/lab/lab-shape.ts';
 import { familyOf } from './processes.ts';
 import { median, spread } from './statistics.ts';
 

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Page } from '@playwright/test';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { until } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { openBrowser } from './open-browser.ts';
 import { spread } from './statistics.ts';

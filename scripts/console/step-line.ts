@@ -1,4 +1,4 @@
-import type { Progress } from '#broker/provision/index.ts';
+import type { Progress } from '#broker/cluster/provision/index.ts';
 
 /**
  * The output to which `StepLine` writes its progress. It is standard error by default, so that standard output has only

@@ -23,8 +23,8 @@ test('an app is built as long as its sources are as they were', async () => {
   const before = isBuilt(place.root);
   await ensureBuilt(place.root);
   const built = isBuilt(place.root);
-  await place.write('broker/link/link.test.ts');
-  await place.write('broker/link/README.md');
+  await place.write('broker/cluster/link/link.test.ts');
+  await place.write('broker/cluster/link/README.md');
   await place.write('broker/.tsbuildinfo');
   const withTests = isBuilt(place.root);
   // An older mtime, as after `cp -p`, counts as a change too.

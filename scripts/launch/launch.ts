@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { cacheDir } from '#broker/provision/cache-dir.ts';
+import { cacheDir } from '#broker/cluster/provision/cache-dir.ts';
 import { OPEN_USAGE } from '#cli/help/open-usage.ts';
 import { ShellInstaller } from '#features/settings/service/shell/shell-installer.ts';
 import { StepLine } from '../console/step-line.ts';
@@ -66,7 +66,7 @@ async function open(root: string, args: string[]): Promise<number | null> {
 /** Builds the checkout if needed. The first build takes seconds, so nats-server is fetched at the same time. */
 async function prepareCheckout(root: string): Promise<void> {
   if (existsSync(join(root, 'out'))) return ensureBuilt(root);
-  const { resolveServerProgram } = await import('#broker/provision/index.ts');
+  const { resolveServerProgram } = await import('#broker/cluster/provision/index.ts');
   const step = new StepLine();
   let isBuilt = false;
   const fetching = resolveServerProgram({

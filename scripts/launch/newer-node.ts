@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, mkdtemp, rename, rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { cacheDir } from '#broker/provision/cache-dir.ts';
+import { cacheDir } from '#broker/cluster/provision/cache-dir.ts';
 import { runQuietly } from '../console/run.ts';
 import { StepLine } from '../console/step-line.ts';
 import packed from '../node/package.json' with { type: 'json' };

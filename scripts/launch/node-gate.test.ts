@@ -5,7 +5,7 @@ import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { cacheDir } from '#broker/provision/index.ts';
+import { cacheDir } from '#broker/cluster/provision/index.ts';
 import { findInstalledNode, isNewEnough } from '../../bin/node-gate.mjs';
 
 const bin = join(import.meta.dirname, '../../bin');

@@ -1,5 +1,5 @@
 import { parseArgs } from 'node:util';
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 
 const OPTIONS = {
   web: { type: 'boolean' },

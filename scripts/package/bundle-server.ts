@@ -10,7 +10,7 @@ import {
   sha256Of,
   writeManifest,
   type Machine,
-} from '#broker/provision/index.ts';
+} from '#broker/cluster/provision/index.ts';
 
 /**
  * Puts the official nats-server release of `PINNED_VERSION` where electron-builder.yml expects it:

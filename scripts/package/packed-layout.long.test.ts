@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { publishRelease } from '#broker/provision/testing/release-server.ts';
+import { publishRelease } from '#broker/cluster/provision/testing/release-server.ts';
 import { findTestBlock } from '#broker/testing/index.ts';
 import { findChromium } from '../chromium.ts';
 import { archivedIn, pack, packFolder, runByNode } from './testing/stand-in.ts';

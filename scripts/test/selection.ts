@@ -24,7 +24,7 @@ export const USAGE = `npm test                        ${EVERYDAY.join(', ')}
 npm run test:all                every suite but installers and pictures
 npm test -- --slow              the slow files that CI runs: today's share, and those of what changed
 npm test -- --feature kv        the tests of one feature, without its long ones
-npm test -- SUITE [ARGUMENT…]   one suite; its runner gets the arguments: npm test -- unit broker/config
+npm test -- SUITE [ARGUMENT…]   one suite; its runner gets the arguments: npm test -- unit broker/cluster/config
 
 ${Object.entries(SUITES)
   .map(([name, { tests }]) => `${name.padEnd(17)}${tests}`)
@@ -45,7 +45,10 @@ function slowRuns(root: string): Run[] {
 function runsOfFeature(root: string, feature: string): Run[] | string {
   const features = readdirSync(join(root, 'src-main/features')).filter((name) => !name.includes('.'));
   if (!features.includes(feature)) return `There is no feature ${feature}. Choose one of ${features.join(', ')}.`;
-  const folders = [`/features/${feature}/`, `broker/${feature}/`, `broker/domain/${feature}/`];
+  const folders = [
+    `/features/${feature}/`,
+    ...['', 'cluster/', 'observe/'].map((floor) => `broker/${floor}${feature}/`),
+  ];
   // Pass even without tests, because many features have only unit tests or only server tests.
   const args = [...folders, '--passWithNoTests'];
   const specs = `e2e/specs/${feature}/`;

@@ -1,8 +1,8 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import { isJetlabError } from '#domain/errors.ts';
-import { parseDuration, toMillis } from '#domain/text/duration.ts';
-import { parseTime } from '#domain/text/moment.ts';
-import { isRfc3339 } from '#domain/text/text-size.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseDuration, toMillis } from '#basics/text/duration.ts';
+import { parseTime } from '#basics/text/moment.ts';
+import { isRfc3339 } from '#basics/text/text-size.ts';
 
 /** Sets the help texts of a command's arguments. `words` has one text for each argument, in the same order. */
 export function explainArguments(command: Command, ...words: string[]): Command {

@@ -5,10 +5,10 @@ import { join } from 'node:path';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
-import { findFreeBlock } from '#broker/ports/index.ts';
+import { NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import { findFreeBlock } from '#broker/cluster/ports/index.ts';
 import { findFirstPortForAnyShape, findTestBlock, until } from '#broker/testing/index.ts';
-import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { ASKED, CliLab } from './testing/run-cli.ts';
 
 /** Starts a lab with one node, and stores one message in its stream A. */

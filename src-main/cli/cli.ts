@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { labError } from '#domain/lab/errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { CommandTarget } from '#features/codegen/model/shown-command.ts';
 import type { HostEntries } from '#platform/workspace/entries.ts';
 import type { Output } from './output.ts';

@@ -1,4 +1,4 @@
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import type { Cli } from './cli.ts';
 import { terminalLine } from './format/style.ts';

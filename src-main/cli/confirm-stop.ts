@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { nodesStoppedBy, STOPS_REPLICAS } from '#domain/experiment/stopped-nodes.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { nodesStoppedBy, STOPS_REPLICAS } from '#broker/experiment/model/stopped-nodes.ts';
 import type { Stops } from '#features/cluster/model/memory-loss.ts';
 import { describeFileLoss } from '#features/stream/model/file-loss.ts';
 import type { Cli } from './cli.ts';

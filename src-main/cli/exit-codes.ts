@@ -1,5 +1,5 @@
 import { CommanderError } from 'commander';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 
 /** The exit codes of `jetlab`. Scripts rely on them; the help and `docs/command-line.md` list them. */
 export const EXIT = {

@@ -1,4 +1,4 @@
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import type { FeedName, ItemOf, ParamsOf } from '#features/contracts.ts';
 import type { Lab } from './lab.ts';
 

@@ -1,4 +1,4 @@
-import { labError } from '#domain/lab/errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { FeedName, ItemOf, ParamsOf } from '#features/contracts.ts';
 import type { Cli } from './cli.ts';
 import { EXIT } from './exit-codes.ts';

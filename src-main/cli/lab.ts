@@ -1,6 +1,6 @@
+import { commandError } from '#basics/errors/command-errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import { version } from '#core/version.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { labError } from '#domain/lab/errors.ts';
 import type { Host, InputOf, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { connectControl } from '#platform/control/connect-control.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';

@@ -1,5 +1,5 @@
-import { commandError } from '#domain/command-errors.ts';
-import type { Connection } from '#domain/connection/connection.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { connectionsNamed } from '#features/connection/model/named.ts';
 import type { Cli } from './cli.ts';
 

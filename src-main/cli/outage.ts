@@ -1,4 +1,4 @@
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { Cli } from './cli.ts';
 

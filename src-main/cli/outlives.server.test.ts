@@ -4,7 +4,7 @@ import { pathToFileURL } from 'node:url';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { readRunFile } from '#broker/host/run-file.ts';
+import { readRunFile } from '#broker/cluster/host/run-file.ts';
 import { until } from '#broker/testing/index.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { ASKED, CliLab } from './testing/run-cli.ts';

@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { isDescriptor, unwritable, writeWhole } from '#broker/files/index.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isDescriptor, unwritable, writeWhole } from '#basics/node/files/index.ts';
+import { fileText } from '#basics/text/file-text.ts';
 
 /** What a command writes. The syntax alone, such as JSON or Markdown, is no kind. */
 export interface FileKind {

@@ -1,7 +1,7 @@
 import { CommanderError } from 'commander';
 import { expect, test } from 'vitest';
-import { commandError } from '#domain/command-errors.ts';
-import { labError } from '#domain/lab/errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import { EXIT, exitCodeOf } from './exit-codes.ts';
 import { COLOURED, PLAIN, styleFor } from './format/style.ts';
 import { Output } from './output.ts';

@@ -1,5 +1,5 @@
-import { visibleJson, visibleText } from '#domain/text/visible-text.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { visibleJson, visibleText } from '#basics/text/visible-text.ts';
 import { helpOn, type CommandTarget } from '#features/codegen/model/shown-command.ts';
 import { terminalLine, type Style } from './format/style.ts';
 

@@ -1,9 +1,9 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CommanderError, type Command } from 'commander';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { version } from '#core/version.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { MODULES } from '#features/commands.ts';
 import { hasNoSpace } from '#platform/workspace/disk-space.ts';
 import { hostEntries } from '#platform/workspace/entries.ts';

@@ -1,6 +1,6 @@
 import { fstatSync, writeFileSync } from 'node:fs';
-import { unwritable } from '#broker/files/index.ts';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { unwritable } from '#basics/node/files/index.ts';
 
 /**
  * The error codes that mean that the reader has closed the pipe, as in `jetlab events | head`, or that the terminal has

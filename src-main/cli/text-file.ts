@@ -1,6 +1,6 @@
-import { readLimited, unreadable } from '#broker/files/index.ts';
-import { ANY_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { readLimited, unreadable } from '#basics/node/files/index.ts';
+import { ANY_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
 
 /**
  * The text of a file from the command line; `-` is standard input.

@@ -1,5 +1,5 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Host } from '#features/contracts.ts';
 import { OPTIONAL_FEATURES } from '#features/services.ts';
 import { TARGET_EXTENSIONS } from '#features/target-extensions.ts';

@@ -3,8 +3,8 @@ import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import { findBlockWithSpare, until } from '#broker/testing/index.ts';
-import type { NodeState } from '#domain/lab/node.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { TestCore, testWorkspace } from './testing/test-core.ts';
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import type { Actor } from '#domain/lab/node.ts';
-import { usualReplicasOf } from '#domain/lab/topology.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { usualReplicasOf } from '#broker/cluster/lab/model/topology.ts';
 import { AccessService } from '#features/access/service/access-service.ts';
 import { CalloutService } from '#features/access/service/callout/callout-service.ts';
 import { clientUrls, reachableUrl } from '#features/cluster/model/client-urls.ts';

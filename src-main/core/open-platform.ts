@@ -1,5 +1,5 @@
+import { explainLimit } from '#broker/cluster/limits/model/explain-limit.ts';
 import type { ClusterTimings } from '#broker/index.ts';
-import { explainLimit } from '#domain/limits/explain-limit.ts';
 import { recoverPorts, savePorts } from '#features/cluster/service/lab-ports.ts';
 import { noWindow } from '#features/settings/service/no-window.ts';
 import { SettingsStore } from '#features/settings/service/settings-store.ts';

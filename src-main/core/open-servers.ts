@@ -1,4 +1,4 @@
-import type { TargetState } from '#domain/connection/connection.ts';
+import type { TargetState } from '#basics/nats/connection.ts';
 import { isLabServer } from '#features/cluster/service/is-lab-server.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { logSource } from '#features/cluster/service/log-source.ts';

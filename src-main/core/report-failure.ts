@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { AppLog } from '#platform/workspace/app-log.ts';
 

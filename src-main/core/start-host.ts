@@ -1,4 +1,4 @@
-import { outliveErrors } from '#broker/process/index.ts';
+import { outliveErrors } from '#basics/node/process/index.ts';
 import { serveMetrics } from '#features/metrics/service/metrics-server.ts';
 import { startControlServer, type ControlServer } from '#platform/control/control-server.ts';
 import { openPageServer, type PageServer } from '#platform/control/page-server.ts';

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { LogLine } from '#domain/lab/node.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { connection as connectionPart } from '#features/connection/contract/connection.ts';
 import { ConsumerService } from '#features/consumer/service/consumer-service.ts';
 import { DeadLetterService } from '#features/consumer/service/dead-letters/dead-letter-service.ts';

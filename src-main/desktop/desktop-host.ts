@@ -1,7 +1,7 @@
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import { startHost } from '#core/start-host.ts';
 import { version } from '#core/version.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import { connectControl } from '#platform/control/connect-control.ts';
 import type { LaunchOptions } from './launch-options.ts';

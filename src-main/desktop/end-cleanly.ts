@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { app, dialog } from 'electron';
-import { outliveErrors } from '#broker/process/index.ts';
+import { outliveErrors } from '#basics/node/process/index.ts';
 import { ownAppImage } from '#platform/workspace/app-image.ts';
 
 /** How long to wait for the lab to close. Then the app exits anyway, and the broker host stops the servers. */

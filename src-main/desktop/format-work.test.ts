@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LabSummary } from '#domain/lab/lab.ts';
+import type { LabSummary } from '#broker/cluster/lab/model/lab.ts';
 import { formatFinding, isTrouble, formatState, formatWork } from './format-work.ts';
 
 const idle: LabSummary = {

@@ -1,5 +1,5 @@
-import type { LabSummary } from '#domain/lab/lab.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { LabSummary } from '#broker/cluster/lab/model/lab.ts';
 
 /** The state of the cluster for the tray: "3/3 nodes up, 2 faults set". */
 export function formatState({ phase, up, nodes, faults }: LabSummary): string {

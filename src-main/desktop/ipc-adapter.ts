@@ -1,5 +1,5 @@
 import { ipcMain, type IpcMainEvent, type WebContents } from 'electron';
-import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { Host } from '#features/contracts.ts';
 import { serveConnection, type Connection } from '#platform/control/serve-connection.ts';
 import type { HostFrame } from '#platform/protocol/wire.ts';

@@ -1,5 +1,5 @@
 import { join, resolve } from 'node:path';
-import { cacheDir } from '#broker/provision/index.ts';
+import { cacheDir } from '#broker/cluster/provision/index.ts';
 import { hostEntries, type CoreEntries } from '#platform/workspace/entries.ts';
 import { findWorkspace } from '#platform/workspace/paths.ts';
 import { openedArguments } from './opened.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { app, dialog, nativeTheme, session } from 'electron';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import { version } from '#core/version.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import type { Alert } from '#features/health/model/alert.ts';
 import { ensureWritableFolder } from '#platform/workspace/folder.ts';

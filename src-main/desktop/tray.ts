@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { app, dialog, Menu, nativeImage, Tray } from 'electron';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { LabSummary } from '#domain/lab/lab.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { LabSummary } from '#broker/cluster/lab/model/lab.ts';
 import type { Host, ValueOf } from '#features/contracts.ts';
 import { formatFinding, isTrouble, formatState } from './format-work.ts';
 

@@ -1,5 +1,5 @@
 import { app, shell, type BrowserWindow } from 'electron';
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import type { Host, ValueOf } from '#features/contracts.ts';
 import {
   window as windowContract,

@@ -1,5 +1,5 @@
+import { NODE_OPERATIONS } from '#broker/cluster/lab/model/node-operations.ts';
 import type { CommandGroup } from '#cli/command-group.ts';
-import { NODE_OPERATIONS } from '#domain/lab/node-operations.ts';
 import { assistant } from './assistant/cli/commands.ts';
 import { DESIGN_COMMANDS } from './design-commands.ts';
 import { design } from './design/cli/commands.ts';

@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
 import type { Batch, Command, Feed, Topic } from '#platform/protocol/contract.ts';
 import { access, callout } from './access/contract.ts';
 import { assistant } from './assistant/contract.ts';

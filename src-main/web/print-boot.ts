@@ -1,4 +1,4 @@
-import type { BootStep, LabSnapshot } from '#domain/lab/lab.ts';
+import type { BootStep, LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import type { Host } from '#features/contracts.ts';
 
 const TITLES: Record<BootStep['id'], string> = {

@@ -1,10 +1,10 @@
 import { existsSync } from 'node:fs';
-import { cacheDir } from '#broker/provision/cache-dir.ts';
-import { pollUntil } from '#broker/wait/index.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import { cacheDir } from '#broker/cluster/provision/cache-dir.ts';
 import { loadCore } from '#core/load-core.ts';
 import type { RunningHost } from '#core/start-host.ts';
 import { version } from '#core/version.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { openPageServer, type PageServer } from '#platform/control/page-server.ts';
 import { passUrl } from '#platform/control/pass.ts';
 import { openBrowser } from '#platform/pages/open-browser.ts';

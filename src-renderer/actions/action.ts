@@ -1,4 +1,4 @@
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import type { World } from '#renderer/state/world.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';

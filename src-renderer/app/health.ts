@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import type { PastCluster } from '#renderer/features/timeline/index.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { NodeState } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { KILLED, sampleLab, sampleNode } from '#domain/lab/testing/samples.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
+import { KILLED, sampleLab, sampleNode } from '#broker/cluster/lab/model/testing/samples.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { labChanges, leaderChanges } from './lab-changes.ts';
 
 function lab(phase: LabSnapshot['phase'], n1: NodeState): LabSnapshot {

@@ -1,5 +1,5 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { groupAtStart, groupName } from '#renderer/actions/lab/group-name.ts';
 
 /** Describes the changes of nodes and quorum between two snapshots, as sentences to announce. */

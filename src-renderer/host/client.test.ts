@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { labError } from '#domain/lab/errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { ClientFrame, HostFrame } from '#platform/protocol/wire.ts';
 import { createHostClient } from './client.ts';
 import type { Transport, TransportListener } from './transport.ts';

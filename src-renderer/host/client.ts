@@ -1,6 +1,6 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { Emitter } from '#domain/emitter.ts';
-import type { JetlabError } from '#domain/errors.ts';
+import { Emitter } from '#basics/emitter.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { WireClient } from '#platform/protocol/wire-client.ts';
 import type { Connection, Transport } from './transport.ts';

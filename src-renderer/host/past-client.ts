@@ -1,4 +1,4 @@
-import type { LogLine } from '#domain/lab/node.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { COMMANDS_IN_PAST, LIVE_TOPICS, RECORDED_TOPICS, WRITING_COMMANDS } from '#features/contract-names.ts';
 import type { FeedName, ItemOf, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { recordingError } from '#features/recording/model/errors.ts';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { CommandName, InputOf, OutputOf } from '#features/contracts.ts';
 import { useHost } from './HostContext.tsx';
 import { useWork } from './use-work.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 
 /**
  * Tracks an asynchronous operation that the user waits for: whether it is running, and why it failed. `run` resolves

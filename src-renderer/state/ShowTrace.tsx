@@ -1,4 +1,4 @@
-import type { TraceStart } from '#domain/trace/trace.ts';
+import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { useTopicPart } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Connection } from '#domain/connection/connection.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { NO_LOGIN_HELP } from '#features/codegen/model/login/login-help.ts';
 import { commandHere } from './command-target.ts';
 import type { World } from './world.ts';

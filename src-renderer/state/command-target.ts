@@ -1,4 +1,4 @@
-import type { TargetState } from '#domain/connection/connection.ts';
+import type { TargetState } from '#basics/nats/connection.ts';
 import { natsOn, plainNats } from '#features/codegen/model/nats-command.ts';
 import { textOn, type CommandTarget } from '#features/codegen/model/shown-command.ts';
 import { useTopic } from '#renderer/host/index.ts';

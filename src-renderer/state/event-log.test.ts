@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { addLive, addRange, EMPTY_LOG, MAX_EVENTS } from './event-log.ts';
 

@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { DEFAULT_BOUND_MS, LONGEST_BOUND_MS } from '#domain/lab/fault-bound.ts';
+import { DEFAULT_BOUND_MS, LONGEST_BOUND_MS } from '#broker/cluster/fault/model/fault-bound.ts';
 
 interface BoundState {
   /** How long a fault started from this window lasts before it heals by itself, in milliseconds. */

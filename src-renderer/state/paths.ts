@@ -1,4 +1,4 @@
-import type { TraceStart } from '#domain/trace/trace.ts';
+import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import { targetPath } from '#renderer/ui/target-path.ts';
 

@@ -1,4 +1,4 @@
-import { Emitter } from '#domain/emitter.ts';
+import { Emitter } from '#basics/emitter.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { FrameCursor } from '#features/recording/model/frames.ts';
 import type { HostClient, PastSource } from '#renderer/host/index.ts';

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { Emitter } from '#domain/emitter.ts';
+import { Emitter } from '#basics/emitter.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import { hrefOf, targetPath } from '#renderer/ui/target-path.ts';
 import { commitTypedText } from '#renderer/ui/typed-text.ts';
 import { leavePage } from './leave-page.ts';

@@ -1,4 +1,4 @@
-import type { AccountLimits } from '#domain/limits/account-limits.ts';
+import type { AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 
 /** The limits of the account, as its servers report them; `undefined` while they are not known. */

@@ -1,11 +1,11 @@
 import { useSyncExternalStore } from 'react';
-import type { TargetState } from '#domain/connection/connection.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { LoadStatus } from '#domain/lab/load.ts';
-import type { NodeName, NodeSnapshot } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { serverCount } from '#domain/lab/topology.ts';
+import type { TargetState } from '#basics/nats/connection.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName, NodeSnapshot } from '#broker/cluster/lab/model/node.ts';
+import { serverCount } from '#broker/cluster/lab/model/topology.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { NO_LOGIN_HELP, type Destination } from '#features/codegen/model/login/login-help.ts';
 import type { PlainTopic, TopicName, ValueOf } from '#features/contracts.ts';
 import type { Settings } from '#features/settings/model/settings.ts';

@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import { UNKNOWN } from '#domain/text/bytes.ts';
+import { UNKNOWN } from '#basics/text/bytes.ts';
 import { cx } from './cx.ts';
 import styles from './DataTable.module.css';
 import { count } from './figures.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { ErrorValue } from '#domain/error-value.ts';
+import type { ErrorValue } from '#basics/errors/error-value.ts';
 import styles from './ErrorNote.module.css';
 import { Note } from './Note.tsx';
 import { withCode } from './with-code.tsx';

@@ -1,4 +1,4 @@
-import { visibleParts } from '#domain/text/visible-text.ts';
+import { visibleParts } from '#basics/text/visible-text.ts';
 import { cx } from './cx.ts';
 import styles from './SafeText.module.css';
 

@@ -1,4 +1,4 @@
-import { Emitter } from '#domain/emitter.ts';
+import { Emitter } from '#basics/emitter.ts';
 
 /**
  * This module queues announcements for screen readers. It makes at most one per second, and combines the sentences that

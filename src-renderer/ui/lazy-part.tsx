@@ -1,5 +1,5 @@
 import { lazy, Suspense, useSyncExternalStore, type ComponentType, type SuspenseProps } from 'react';
-import { Emitter } from '#domain/emitter.ts';
+import { Emitter } from '#basics/emitter.ts';
 
 const waiting = new Emitter();
 let arrived = 0;

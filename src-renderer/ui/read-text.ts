@@ -1,5 +1,5 @@
-import { requireFileSize, SMALL_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { requireFileSize, SMALL_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
 
 /**
  * Reads the text of a file that was chosen or dropped.

@@ -1,4 +1,4 @@
-/** Re-exports the time and duration formatters of `broker/domain` under short names, for use in JSX. */
+/** Re-exports the time and duration formatters of `broker/basics` under short names, for use in JSX. */
 export {
   formatClock as clock,
   formatClockMs as clockMs,
@@ -8,7 +8,7 @@ export {
   formatLength as length,
   formatUptime as lasting,
   formatWhen as ago,
-} from '#domain/text/elapsed.ts';
+} from '#basics/text/elapsed.ts';
 
 const MINUTE = 60;
 const HOUR = 60 * MINUTE;

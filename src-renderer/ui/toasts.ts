@@ -1,4 +1,4 @@
-import { Emitter } from '#domain/emitter.ts';
+import { Emitter } from '#basics/emitter.ts';
 import type { IconName } from './icons.tsx';
 
 export interface ToastValue {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseBytes } from '#domain/text/bytes.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
 import { readTyped, readValue, writeValue, type Unit } from './unit-value.ts';
 
 const bytes: Unit[] = [

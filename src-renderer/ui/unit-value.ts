@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { parseAmount } from '#domain/text/amount.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseAmount } from '#basics/text/amount.ts';
 
 /**
  * A unit that a number field offers, such as days or GiB. A number in this unit times `factor` gives the value in the

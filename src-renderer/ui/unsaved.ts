@@ -1,5 +1,5 @@
 import { useEffect, useId } from 'react';
-import { Emitter } from '#domain/emitter.ts';
+import { Emitter } from '#basics/emitter.ts';
 
 /** Something that the user has typed and that exists only in this page. */
 export interface Unsaved {

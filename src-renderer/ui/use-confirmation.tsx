@@ -1,5 +1,5 @@
 import { useState, type ComponentProps } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { ConfirmDialog } from './ConfirmDialog.tsx';
 
 type Question = Pick<ComponentProps<typeof ConfirmDialog>, 'title' | 'word' | 'confirmLabel' | 'children'>;

@@ -1,5 +1,5 @@
-import type { FaultKind } from '#domain/lab/fault.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import type { FaultKind } from '#broker/cluster/fault/model/fault.ts';
 import { ACKED, INDETERMINATE } from '../history/outcome.ts';
 import type { Evidence } from './evidence.ts';
 import { ackedStored } from './invariants/acked-stored.ts';

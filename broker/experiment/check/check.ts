@@ -1,5 +1,5 @@
-import type { InvariantResult, Verdict, VerdictWord } from '#domain/experiment/experiment-verdict.ts';
 import type { History } from '../history/history.ts';
+import type { InvariantResult, Verdict, VerdictWord } from '../model/experiment-verdict.ts';
 import { cannotSay } from './cannot-say.ts';
 import { Evidence } from './evidence.ts';
 import { figuresOf } from './figures.ts';

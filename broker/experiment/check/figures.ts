@@ -1,5 +1,5 @@
-import type { InvariantResult, VerdictFigures } from '#domain/experiment/experiment-verdict.ts';
 import { ACKED, INDETERMINATE, REFUSED } from '../history/outcome.ts';
+import type { InvariantResult, VerdictFigures } from '../model/experiment-verdict.ts';
 import type { Evidence } from './evidence.ts';
 
 /**

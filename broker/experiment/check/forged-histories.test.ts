@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { VerdictWord } from '#domain/experiment/experiment-verdict.ts';
 import { ACK_CONFIRMED, DeliveryLog } from '../history/deliveries.ts';
 import type { History } from '../history/history.ts';
 import { ACKED, OPEN, REFUSED } from '../history/outcome.ts';
 import { NO_PUBLISHER } from '../history/stored.ts';
+import type { VerdictWord } from '../model/experiment-verdict.ts';
 import { messagesOf, withOperation, withStored } from '../testing/forge.ts';
 import { modelHistory, type ModelPlan } from '../testing/model-history.ts';
 import { check } from './check.ts';

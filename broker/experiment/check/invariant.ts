@@ -1,4 +1,4 @@
-import type { InvariantResult } from '#domain/experiment/experiment-verdict.ts';
+import type { InvariantResult } from '../model/experiment-verdict.ts';
 import type { Evidence } from './evidence.ts';
 
 /**

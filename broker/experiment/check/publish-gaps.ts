@@ -1,5 +1,5 @@
-// Imports the file directly, because broker/load/index.ts loads the NATS client library, which judging does not need.
-import { AckGaps, type GapChange } from '../../load/ack-gaps.ts';
+// Imports the file directly, because broker/cluster/load/index.ts loads the NATS client library, which judging does not need.
+import { AckGaps, type GapChange } from '#broker/cluster/load/ack-gaps.ts';
 import type { History } from '../history/history.ts';
 import { ACKED } from '../history/outcome.ts';
 
@@ -22,7 +22,7 @@ const TICK_MS = 50;
 
 /**
  * Finds the periods in which a publisher's messages waited and no ack came. Replays the recorded history through the
- * same rule that the load generator uses (broker/load/ack-gaps.ts). Time in which the experiment's own process stalled
+ * same rule that the load generator uses (broker/cluster/load/ack-gaps.ts). Time in which the experiment's own process stalled
  * does not count.
  *
  * @param ended the rows of the messages that have an outcome, sorted by the time of that outcome

@@ -1,7 +1,7 @@
-import type { DeliveryInfo } from '#domain/consumer/ack-subject.ts';
-import type { ClientFault } from '#domain/experiment/experiment-file.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { misbehave, type Misbehaviour } from '../../client/index.ts';
+import type { DeliveryInfo } from '#basics/nats/ack-subject.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { misbehave, type Misbehaviour } from '#broker/cluster/client/index.ts';
+import type { ClientFault } from '../model/experiment-file.ts';
 
 /** The operations that a client can apply to a message. */
 export interface AckOps {

@@ -1,11 +1,11 @@
 import { connect } from '@nats-io/transport-node';
-import type { ClientFault } from '#domain/experiment/experiment-file.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { AckGaps, LatencyWindow } from '../../load/index.ts';
-import { clientOptions } from '../../login/index.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { AckGaps, LatencyWindow } from '#broker/cluster/load/index.ts';
+import { clientOptions } from '#broker/cluster/login/index.ts';
 import { DeliveryLog } from '../history/deliveries.ts';
 import type { Replica } from '../history/history.ts';
 import { OperationLog } from '../history/operations.ts';
+import type { ClientFault } from '../model/experiment-file.ts';
 import { behaves, misbehaves } from './behaviour.ts';
 import { Identities } from './identity.ts';
 import type { ClientServer, ClientStatus, FromClients, ToClients } from './protocol.ts';

@@ -4,7 +4,7 @@
  *
  *     runner ──fork, IPC──> clients ──official NATS client──> client links
  */
-import { sendToParent, serveParent } from '../../forked/serve-parent.ts';
+import { sendToParent, serveParent } from '#basics/node/forked/serve-parent.ts';
 import { Clients } from './clients.ts';
 import type { ToClients } from './protocol.ts';
 

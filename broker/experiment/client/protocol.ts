@@ -1,11 +1,11 @@
 import { z } from 'zod';
-import type { ClientFault, ConsumerSpec, PublisherSpec } from '#domain/experiment/experiment-file.ts';
-import { NODE_NAME } from '#domain/lab/node-name.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { Login } from '../../login/index.ts';
+import { NODE_NAME } from '#broker/cluster/lab/model/node-name.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { Deliveries } from '../history/deliveries.ts';
 import type { Replica } from '../history/history.ts';
 import type { Operations } from '../history/operations.ts';
+import type { ClientFault, ConsumerSpec, PublisherSpec } from '../model/experiment-file.ts';
 
 /**
  * Messages between the runner and the process of its clients. They go over Node's IPC channel as structured clones, so

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { isServerError } from '#domain/client-errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { JetStreamApi } from '../../jetstream/api.ts';
+import { isServerError } from '#basics/errors/client-errors.ts';
+import { apiSubjects } from '#basics/nats/api-subjects.ts';
+import { JetStreamApi } from '#broker/cluster/jetstream/api.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { hashOf } from '../history/hash.ts';
 import type { Replica } from '../history/history.ts';
 import { StoredLog, type StoredMessage } from '../history/stored.ts';

@@ -1,9 +1,9 @@
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
-import type { DeliveryInfo } from '#domain/consumer/ack-subject.ts';
-import { isNodeName } from '#domain/lab/node-name.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { Pull } from '../../client/index.ts';
-import { connectWithRetry } from '../../load/index.ts';
+import type { DeliveryInfo } from '#basics/nats/ack-subject.ts';
+import { Pull } from '#broker/cluster/client/index.ts';
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { connectWithRetry } from '#broker/cluster/load/index.ts';
 import { ACK_CONFIRMED, NAKED, type DeliveryLog } from '../history/deliveries.ts';
 import { behaves, type Behaviour } from './behaviour.ts';
 import type { ConsumerJob } from './protocol.ts';

@@ -1,8 +1,16 @@
 import { headers } from '@nats-io/nats-core';
-import { isNodeName } from '#domain/lab/node-name.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { seededRandom } from '#domain/lab/seeded-random.ts';
-import { Outbox, Pacer, Publisher, sliceOf, type Answer, type Ended, type PublisherOptions } from '../../load/index.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import {
+  Outbox,
+  Pacer,
+  Publisher,
+  sliceOf,
+  type Answer,
+  type Ended,
+  type PublisherOptions,
+} from '#broker/cluster/load/index.ts';
 import { hashOf } from '../history/hash.ts';
 import { NO_ID, type OperationLog } from '../history/operations.ts';
 import type { Outcome } from '../history/outcome.ts';

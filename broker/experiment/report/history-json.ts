@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { FaultRecipe } from '#domain/lab/fault.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
 import { float64, uint8, uint16, uint32, type Numbers } from '../history/column.ts';
 import type { Deliveries } from '../history/deliveries.ts';
 import type { History, Replica } from '../history/history.ts';

@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { experimentError } from '#domain/experiment/errors.ts';
-import { Verdict } from '#domain/experiment/experiment-verdict.ts';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 import { check } from '../check/check.ts';
 import type { History } from '../history/history.ts';
+import { experimentError } from '../model/errors.ts';
+import { Verdict } from '../model/experiment-verdict.ts';
+import type { ExperimentRun } from '../model/experiment.ts';
 import { HistoryJson, readHistory, writeHistory } from './history-json.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 const FORMAT = 'jetlab-experiment-report';
 const VERSION = 1;

@@ -1,5 +1,5 @@
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
 import type { History } from '../history/history.ts';
+import type { ExperimentFile } from '../model/experiment-file.ts';
 import { subjectsOf } from './client-jobs.ts';
 import { holdersOf, type ReplicaReports } from './replica-reports.ts';
 

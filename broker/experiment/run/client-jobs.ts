@@ -1,8 +1,8 @@
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
-import type { NodeAim } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { Login } from '../../login/index.ts';
+import type { NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { ConsumerJob, PublisherJob } from '../client/protocol.ts';
+import type { ExperimentFile } from '../model/experiment-file.ts';
 import type { Schedule } from '../schedule/schedule.ts';
 
 /**

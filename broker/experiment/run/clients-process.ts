@@ -1,10 +1,10 @@
-import type { ClientFault } from '#domain/experiment/experiment-file.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { ForkedProcess } from '../../forked/forked-process.ts';
+import { ForkedProcess } from '#basics/node/forked/forked-process.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { FromClients, type ClientStatus, type ToClients } from '../client/protocol.ts';
 import type { Deliveries } from '../history/deliveries.ts';
 import type { Replica } from '../history/history.ts';
 import type { Operations } from '../history/operations.ts';
+import type { ClientFault } from '../model/experiment-file.ts';
 
 export interface ClientsProcessOptions {
   /** The file of the forked process: broker/experiment/client/main.ts, or its built version. */

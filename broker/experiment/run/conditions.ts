@@ -1,9 +1,9 @@
-import type { Condition } from '#domain/experiment/experiment-file.ts';
-import type { NodeName, NodeState } from '#domain/lab/node.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import type { ConsumerDetail } from '../../monitor/index.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import type { NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { ConsumerDetail } from '#broker/cluster/monitor/index.ts';
 import type { ClientStatus } from '../client/protocol.ts';
 import type { FaultRecord } from '../history/history.ts';
+import type { Condition } from '../model/experiment-file.ts';
 
 /**
  * A snapshot of everything that the conditions in an experiment's steps can test. Times are milliseconds since the

@@ -1,9 +1,9 @@
-import type { Guests } from '#domain/access/guests.ts';
-import type { FaultRecipe, Injection, NodeAim } from '#domain/lab/fault.ts';
-import type { NodeName, NodeState } from '#domain/lab/node.ts';
-import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
-import type { Login } from '../../login/index.ts';
-import type { NodeMonitor } from '../../monitor/index.ts';
+import type { Guests } from '#broker/cluster/access/model/guests.ts';
+import type { FaultRecipe, Injection, NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
+import type { MemberChange, MemberOperation } from '#broker/cluster/member/model/member-change.ts';
+import type { NodeMonitor } from '#broker/cluster/monitor/index.ts';
 import type { ClientServer } from '../client/protocol.ts';
 
 /** What an experiment needs from the running lab. */

@@ -1,5 +1,5 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { History } from '../history/history.ts';
 import { assembleHistory } from './assemble-history.ts';
 import { subjectsOf } from './client-jobs.ts';

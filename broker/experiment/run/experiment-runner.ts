@@ -1,6 +1,6 @@
-import type { Injection, NodeAim } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { Injection, NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { check } from '../check/check.ts';
 import type { History } from '../history/history.ts';
 import { nodeOf } from './aims.ts';

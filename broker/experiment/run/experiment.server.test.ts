@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { ExperimentFile, ExperimentStep, PublisherSpec } from '#domain/experiment/experiment-file.ts';
 import { builtEntry } from '../../testing/built-entry.ts';
 import { forAllTests } from '../../testing/for-all-tests.ts';
 import { check } from '../check/check.ts';
 import { Evidence } from '../check/evidence.ts';
 import type { History } from '../history/history.ts';
+import type { ExperimentFile, ExperimentStep, PublisherSpec } from '../model/experiment-file.ts';
 import { reportPage } from '../report/html/page.ts';
 import { reportOf, verifyReport } from '../report/report-file.ts';
 import { scheduleOf } from '../schedule/schedule.ts';

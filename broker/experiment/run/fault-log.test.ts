@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Injection } from '#domain/lab/fault.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { FaultLog } from './fault-log.ts';
 
 const injection = (change: Partial<Injection> = {}): Injection => ({

@@ -1,7 +1,7 @@
-import { faultError } from '#domain/lab/fault-errors.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import { isNodeName } from '#domain/lab/node-name.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { faultError } from '#broker/cluster/fault/model/fault-errors.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { FaultRecord } from '../history/history.ts';
 
 type Proof = FaultRecord['proof'];

@@ -1,10 +1,10 @@
-import type { ClientFault, Condition, LoginChange, MemberAim, StepFault } from '#domain/experiment/experiment-file.ts';
-import type { LinkAim, NodeAim } from '#domain/lab/fault.ts';
-import { formatServer } from '#domain/lab/server-version.ts';
-import { tripTitle } from '#domain/program/format-trip.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { LinkAim, NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import { tripTitle } from '#broker/cluster/fault/model/format-trip.ts';
+import { formatServer } from '#broker/cluster/server/model/server-version.ts';
+import type { ClientFault, Condition, LoginChange, MemberAim, StepFault } from '../model/experiment-file.ts';
 import type { ScheduledStep } from '../schedule/schedule.ts';
 
 /** The title of a step in a list: "Kill the leader of ORDERS". */

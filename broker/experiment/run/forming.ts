@@ -1,7 +1,7 @@
-import type { LiveResult } from '#domain/experiment/experiment.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { INVARIANTS } from '../check/registry.ts';
 import type { AssertionRecord, FaultRecord, Limits } from '../history/history.ts';
+import type { LiveResult } from '../model/experiment.ts';
 
 /**
  * The facts that are already known while an experiment runs. They are used to show violated invariants before the run

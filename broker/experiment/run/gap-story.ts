@@ -1,6 +1,6 @@
-import type { GapStory, Mark } from '#domain/experiment/experiment.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { FaultRecord } from '../history/history.ts';
+import type { GapStory, Mark } from '../model/experiment.ts';
 
 type Part = GapStory['parts'][number];
 

@@ -1,8 +1,8 @@
-import { isJetlabError } from '#domain/errors.ts';
-import type { MemberAim, MemberStep } from '#domain/experiment/experiment-file.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { formatResult } from '#domain/member/format.ts';
-import type { MemberChange } from '#domain/member/member-change.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { formatResult } from '#broker/cluster/member/model/format.ts';
+import type { MemberChange } from '#broker/cluster/member/model/member-change.ts';
+import type { MemberAim, MemberStep } from '../model/experiment-file.ts';
 import { withLoadClient } from './aims.ts';
 import type { Judged } from './conditions.ts';
 import { stepTitle } from './format-step.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { StreamDetail } from '../../monitor/index.ts';
+import type { StreamDetail } from '#broker/cluster/monitor/index.ts';
 import { consumerOf, leaderOf, wholeness, type ReplicaReports } from './replica-reports.ts';
 
 interface Reported {

@@ -1,7 +1,7 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import { quorumOf } from '#domain/lab/topology.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import type { ConsumerDetail, StreamDetail } from '../../monitor/index.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { quorumOf } from '#broker/cluster/lab/model/topology.ts';
+import type { ConsumerDetail, StreamDetail } from '#broker/cluster/monitor/index.ts';
 
 /** What each node reported about its own copy of the stream at one moment. `null`: the node did not answer. */
 export interface ReplicaReports {

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { NO_GUESTS, type Guest, type Guests } from '#domain/access/guests.ts';
-import type { LoginChange, UserSpec } from '#domain/experiment/experiment-file.ts';
-import { makeAuthority } from '../../config/index.ts';
+import { NO_GUESTS, type Guest, type Guests } from '#broker/cluster/access/model/guests.ts';
+import { makeAuthority } from '#broker/cluster/config/index.ts';
+import type { LoginChange, UserSpec } from '../model/experiment-file.ts';
 import type { GuestPort } from './context.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError } from '#domain/errors.ts';
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { ClientStatus } from '../client/protocol.ts';
 import { runClock, type RunClock } from '../client/run-clock.ts';
 import type { History } from '../history/history.ts';
+import type { ExperimentFile } from '../model/experiment-file.ts';
 import type { Schedule } from '../schedule/schedule.ts';
 import { nodeOf } from './aims.ts';
 import type { ClientsProcess } from './clients-process.ts';

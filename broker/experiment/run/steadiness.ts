@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { ClientStatus } from '../client/protocol.ts';
 
 /** Tracks how long the load has been steady, which means that every publisher has had acks without interruption. */

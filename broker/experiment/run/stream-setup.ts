@@ -1,8 +1,8 @@
-import { isJetlabError, type ErrorCode } from '#domain/errors.ts';
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { JetStreamApi } from '../../jetstream/api.ts';
-import { pollUntil, retry } from '../../wait/index.ts';
+import { isJetlabError, type ErrorCode } from '#basics/errors/errors.ts';
+import { pollUntil, retry } from '#basics/node/wait/index.ts';
+import { JetStreamApi } from '#broker/cluster/jetstream/api.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { ExperimentFile } from '../model/experiment-file.ts';
 import type { ExperimentContext } from './context.ts';
 
 /**

@@ -1,5 +1,5 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 /**
  * Whether a fault stops or pauses the stream's leader, or cuts it off from a quorum.

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { StreamDetail } from '../../monitor/index.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { StreamDetail } from '#broker/cluster/monitor/index.ts';
 import type { RunClock } from '../client/run-clock.ts';
 import type { CreatedSample, FloorSample } from '../history/history.ts';
 import type { ExperimentContext } from './context.ts';

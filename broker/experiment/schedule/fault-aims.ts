@@ -1,6 +1,6 @@
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
-import type { FaultAims } from '#domain/experiment/experiment.ts';
-import type { NodeAim } from '#domain/lab/fault.ts';
+import type { NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { ExperimentFile } from '../model/experiment-file.ts';
+import type { FaultAims } from '../model/experiment.ts';
 import { scheduleOf } from './schedule.ts';
 
 /** Returns where the faults of an experiment are aimed, as far as that is known before it runs. */

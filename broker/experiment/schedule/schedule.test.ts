@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
+import type { ExperimentFile } from '../model/experiment-file.ts';
 import { scheduleOf, writeSchedule } from './schedule.ts';
 
 const file: ExperimentFile = {

@@ -1,6 +1,6 @@
-import { StepFault, type ExperimentFile, type ExperimentStep } from '#domain/experiment/experiment-file.ts';
-import { seededRandom } from '#domain/lab/seeded-random.ts';
-import { SITUATIONS, type Situation } from '#domain/program/situations.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
+import { SITUATIONS, type Situation } from '#broker/observe/verdict/model/situations.ts';
+import { StepFault, type ExperimentFile, type ExperimentStep } from '../model/experiment-file.ts';
 
 /** A step of an experiment with its random choices, such as the length of a pause, already made from the seed. */
 export type ScheduledStep =

@@ -1,4 +1,4 @@
-import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
 import type { History, Replica } from '../history/history.ts';
 import { OperationLog } from '../history/operations.ts';
 import { StoredLog, type StoredMessage } from '../history/stored.ts';

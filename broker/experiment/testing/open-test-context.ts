@@ -1,9 +1,9 @@
 import type { NatsConnection } from '@nats-io/nats-core';
-import { isServerError } from '#domain/client-errors.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import { translateServerError } from '#domain/server-errors.ts';
-import { FaultCluster } from '../../fault/testing/fault-cluster.ts';
-import { NO_LOGIN } from '../../login/index.ts';
+import { isServerError } from '#basics/errors/client-errors.ts';
+import { translateServerError } from '#basics/errors/server-errors.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import { FaultCluster } from '#broker/cluster/fault/testing/fault-cluster.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import type { ExperimentContext, ContextEvent } from '../run/context.ts';
 
 /** Starts a cluster of nats-server processes that can take faults, and returns an `ExperimentContext` for it. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
+import { NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
 import type { LectureRun } from '#features/teaching/model/lecture/lecture.ts';
 import type { LessonRun } from '#features/teaching/model/lesson/lesson.ts';
 import { test as base, expect } from '../../fixtures.ts';

@@ -2,7 +2,7 @@ import { execFile } from 'node:child_process';
 import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { publishRelease } from '#broker/provision/testing/release-server.ts';
+import { publishRelease } from '#broker/cluster/provision/testing/release-server.ts';
 import { testServerProgram } from '#broker/testing/index.ts';
 
 /*

@@ -65,7 +65,7 @@ test('consecutive rounds run every test of a long file, and each round fits a sh
 });
 
 test.each([
-  ['broker/domain/fault/recipe.ts', 'fault'],
+  ['broker/cluster/fault/model/recipe.ts', 'fault'],
   ['broker/fault/faults/cut.ts', 'fault'],
   ['e2e/specs/fault/partition.spec.ts', 'fault'],
   ['src-main/core/version-1.server.test.ts', 'core'],

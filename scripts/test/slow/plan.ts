@@ -31,7 +31,8 @@ const ALWAYS = ['core'];
 
 /** The folder that names what a file is about: `kv` in the host, the window, `broker` and the browser tests alike. */
 export function subjectOf(path: string): string {
-  const parent = /(?:^|\/)(?:src-\w+\/features|src-\w+|broker\/domain|broker|e2e\/specs|scripts\/test)\/([^/]+)\//;
+  const parent =
+    /(?:^|\/)(?:src-\w+\/features|src-\w+|broker\/(?:basics|cluster|observe)|broker|e2e\/specs|scripts\/test)\/([^/]+)\//;
   return parent.exec(path)?.[1] ?? path.replace(/\/.*/, '');
 }
 

@@ -1,4 +1,4 @@
-import { visibleLine } from '#domain/text/visible-text.ts';
+import { visibleLine } from '#basics/text/visible-text.ts';
 
 /** The text styles of the command line. The output must stay understandable without them. */
 export interface Style {

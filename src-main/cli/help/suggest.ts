@@ -1,5 +1,5 @@
 import type { Command } from 'commander';
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import { MODULES } from '#features/commands.ts';
 import { pathOf } from './examples.ts';
 import { refuseUnknown } from './refuse-unknown.ts';

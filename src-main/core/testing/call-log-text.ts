@@ -1,4 +1,4 @@
-import { MAX_PAGE } from '#domain/call/call-log.ts';
+import { MAX_PAGE } from '#broker/observe/call/model/call-log.ts';
 import type { TestCore } from './test-core.ts';
 
 /** All that the call log gives away, with its payloads decoded, for a search for secrets. */

@@ -4,8 +4,8 @@ import { cpSync, existsSync, readFileSync, realpathSync, renameSync, writeFileSy
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { jetstreamManager, type ConsumerInfo, type StoredMsg, type StreamInfo } from '@nats-io/jetstream';
+import { regionNodes } from '#broker/cluster/lab/model/lab-shape.ts';
 import { until } from '#broker/testing/index.ts';
-import { regionNodes } from '#domain/lab/lab-shape.ts';
 import type { TestCore } from './test-core.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { afterAll } from 'vitest';
-import { NO_LOGIN } from '#broker/login/index.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until, type TestCluster } from '#broker/testing/index.ts';
 import { AccountSession } from '#platform/nats/account-session.ts';

@@ -1,5 +1,5 @@
+import type { LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
 import { findFirstPortForAnyShape } from '#broker/testing/index.ts';
-import type { LabShape } from '#domain/lab/lab-shape.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { TestCore, testWorkspace } from './test-core.ts';
 

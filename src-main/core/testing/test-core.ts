@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { connect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
-import { cacheDir } from '#broker/provision/index.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import { cacheDir } from '#broker/cluster/provision/index.ts';
 import { builtEntry, findTestBlock, until } from '#broker/testing/index.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { noKeychain } from '#features/connection/service/testing/keychains.ts';
 import {
   contract,

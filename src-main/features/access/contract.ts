@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Access, AccessState } from '#domain/access/access.ts';
+import { Access, AccessState } from '#broker/cluster/access/model/access.ts';
 import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { command, topic } from '#platform/protocol/contract.ts';

@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { FileProblem } from '#basics/yaml/file-problem.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import {
   ExperimentEntry,
   ExperimentFileName,
@@ -7,9 +9,7 @@ import {
   RunId,
   RunSummary,
   StartCheck,
-} from '#domain/experiment/experiment.ts';
-import { NodeName } from '#domain/lab/node.ts';
-import { FileProblem } from '#domain/yaml/file-problem.ts';
+} from '#broker/experiment/model/experiment.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { EXPERIMENT_FILE } from './model/file-limit.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { PlainShape } from '#domain/lab/lab-shape.ts';
+import { PlainShape } from '#broker/cluster/lab/model/lab-shape.ts';
 import { CurrentState } from '#features/cluster/model/current-state.ts';
 import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { command, topic } from '#platform/protocol/contract.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
-import { LabLimits, LimitOrigin, Limits } from '#domain/limits/limits.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
+import { LabLimits, LimitOrigin, Limits } from '#broker/cluster/limits/model/limits.ts';
 import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 

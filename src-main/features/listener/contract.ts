@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Listeners } from '#domain/lab/listeners.ts';
+import { Listeners } from '#broker/cluster/link/model/listeners.ts';
 import { ACCEPTS_LOSS } from '#features/cluster/model/memory-loss.ts';
 import { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { command, topic } from '#platform/protocol/contract.ts';

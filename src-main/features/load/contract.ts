@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { LoadPlan, LoadStatus } from '#domain/lab/load.ts';
+import { LoadPlan, LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 const nothing = z.null();

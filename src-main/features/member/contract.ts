@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
+import { MemberChange, MemberOperation, MemberPlan } from '#broker/cluster/member/model/member-change.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 /** Adds, evacuates, removes and replaces nodes of the running lab, and moves its replicas and leaders. */

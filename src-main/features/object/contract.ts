@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { command, feed, topic } from '#platform/protocol/contract.ts';
 import { ObjectBucketDraft } from './model/object-bucket.ts';
 import {

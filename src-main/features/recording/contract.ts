@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { LogLine, NodeName } from '#domain/lab/node.ts';
+import { LogLine, NodeName } from '#broker/cluster/lab/model/node.ts';
 import { TimelineEvent } from '#features/event/model/event.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Trace, TraceList, TraceQuery, TraceStart } from '#domain/trace/trace.ts';
+import { Trace, TraceList, TraceQuery, TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 /** Why there is no answer. */

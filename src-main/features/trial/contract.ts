@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
-import { ProgramName } from '#domain/program/trip.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { ProgramName } from '#broker/cluster/fault/model/trip.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { TrialSummary } from './model/summary.ts';
 

@@ -1,7 +1,7 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { Emitter } from '#domain/emitter.ts';
-import { labError } from '#domain/lab/errors.ts';
-import type { ClientActor } from '#domain/lab/node.ts';
+import { Emitter } from '#basics/emitter.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { ClientActor } from '#broker/cluster/lab/model/node.ts';
 import type { Host } from '#features/contracts.ts';
 import { messagesOf } from '../protocol/long-frame.ts';
 import { WireClient } from '../protocol/wire-client.ts';

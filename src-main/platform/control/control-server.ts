@@ -1,5 +1,5 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Host } from '#features/contracts.ts';
 import { pageUrl, type RunFile } from '../workspace/run-file.ts';
 import { removeRunFile, writeRunFile } from '../workspace/write-run-file.ts';

@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { isSameToken } from './token.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { ClientActor } from '#domain/lab/node.ts';
+import type { ClientActor } from '#broker/cluster/lab/model/node.ts';
 import type { ClientFrame, HostFrame } from '../protocol/wire.ts';
 import { readRunFile, SOCKET_PATH } from '../workspace/run-file.ts';
 import { LoopbackSocket } from './loopback-socket.ts';

@@ -1,8 +1,8 @@
 import { setMaxListeners } from 'node:events';
-import { commandError } from '#domain/command-errors.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { JetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import { contract, type Host } from '#features/contracts.ts';
 import type { Batch } from '../protocol/contract.ts';
 import { ClientFrame, type HostFrame } from '../protocol/wire.ts';

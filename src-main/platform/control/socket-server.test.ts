@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { WebSocket } from 'ws';
-import type { LogLine } from '#domain/lab/node.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import type { Settings } from '#features/settings/model/settings.ts';
 import { passUrl } from './pass.ts';
 import { initialSettings, logLine, soon, TestControl } from './testing/test-control.ts';

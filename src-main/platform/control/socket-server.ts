@@ -1,8 +1,8 @@
 import type { IncomingMessage, Server } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Host } from '#features/contracts.ts';
 import { PieceReader } from '../protocol/long-frame.ts';
 import { ClientFrame, type HostFrame } from '../protocol/wire.ts';

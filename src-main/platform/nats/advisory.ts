@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { Advisory, AdvisoryKind, FactValue } from '#domain/lab/advisory.ts';
-import { consumerGroupId, META_GROUP, streamGroupId } from '#domain/lab/raft-view.ts';
+import type { Advisory, AdvisoryKind, FactValue } from '#broker/cluster/raft/model/advisory.ts';
+import { consumerGroupId, META_GROUP, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 
 const ADVISORY = '$JS.EVENT.ADVISORY.';
 

@@ -1,7 +1,7 @@
 import { channel } from 'node:diagnostics_channel';
 import type { Socket } from 'node:net';
 import { expect, test } from 'vitest';
-import { NO_LOGIN } from '#broker/login/index.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import { ConfiguredServer } from '#broker/testing/configured-server.ts';
 import { dial } from './dial.ts';
 

@@ -1,8 +1,8 @@
 import { connect, wsconnect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
 import { WebSocket } from 'ws';
-import { clientOptions, withSafeClose, type Login } from '#broker/login/index.ts';
-import { withPrefix } from '#domain/api-subjects.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { withPrefix } from '#basics/nats/api-subjects.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { clientOptions, withSafeClose, type Login } from '#broker/cluster/login/index.ts';
 import { isUntrusted, trustSystemAuthorities } from './authorities.ts';
 import { readInTurns } from './read-in-turns.ts';
 import { closingSilentSockets } from './silent-sockets.ts';

@@ -1,5 +1,5 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import type { Login } from '#broker/login/index.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import { dial, type Server } from './dial.ts';
 import type { Pace } from './pinned-connection.ts';
 

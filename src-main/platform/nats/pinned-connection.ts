@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NatsConnection } from '@nats-io/transport-node';
-import type { Login } from '#broker/login/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import { dial, type Server } from './dial.ts';
 
 export interface PinnedOptions {

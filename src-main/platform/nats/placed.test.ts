@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import { placed } from './placed.ts';
 
 const SOON = { withinMs: 200, everyMs: 1 };

@@ -1,5 +1,5 @@
-import { retry } from '#broker/wait/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { retry } from '#basics/node/wait/index.ts';
 
 const TIMEOUT_MS = 12_000;
 const RETRY_MS = 250;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { NO_LOGIN } from '#broker/login/index.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import { ConfiguredServer } from '#broker/testing/configured-server.ts';
 import { until } from '#broker/testing/index.ts';
 import { dial } from './dial.ts';

@@ -1,5 +1,5 @@
-import { retry } from '#broker/wait/index.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { retry } from '#basics/node/wait/index.ts';
 
 /** How long a request is retried. It allows for several elections, which take 4 to 9 s each. */
 export const TIMEOUT_MS = 40_000;

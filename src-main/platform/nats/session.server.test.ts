@@ -1,12 +1,12 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
-import { NO_LOGIN } from '#broker/login/index.ts';
-import { NodeMonitor } from '#broker/monitor/index.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
+import { NodeMonitor } from '#broker/cluster/monitor/index.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
+import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from '#broker/cluster/raft/model/raft-groups.ts';
+import type { NodeView } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
-import type { Advisory } from '#domain/lab/advisory.ts';
-import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from '#domain/lab/raft-groups.ts';
-import type { NodeView } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
 import { stepDown } from '#features/cluster/service/step-down.ts';
 import { AccountSession } from './account-session.ts';
 import { SystemSession } from './system-session.ts';

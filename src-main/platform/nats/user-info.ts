@@ -1,6 +1,6 @@
 import { PermissionViolationError, type NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
-import type { Permissions } from '#domain/subject/permission.ts';
+import type { Permissions } from '#basics/subject/permission.ts';
 
 /** The server reports `allow_responses` as `responses`, with its limits. */
 const Reported = z

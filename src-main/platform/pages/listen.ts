@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import type { Server } from 'node:http';
-import { describeHolder } from '#broker/ports/index.ts';
-import { labError } from '#domain/lab/errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import { describeHolder } from '#broker/cluster/ports/index.ts';
 
 /**
  * Makes `server` listen on loopback, and returns its port. If the port is taken, throws `port-in-use` with the name of

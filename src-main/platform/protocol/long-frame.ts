@@ -1,4 +1,4 @@
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import type { ClientFrame } from './wire.ts';
 
 /*

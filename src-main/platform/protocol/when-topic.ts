@@ -1,4 +1,4 @@
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 
 /**

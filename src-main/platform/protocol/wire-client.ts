@@ -1,6 +1,6 @@
-import { commandError } from '#domain/command-errors.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { Host } from '#features/contracts.ts';
 import type { ClientFrame, HostFrame } from './wire.ts';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
-import { ErrorValue } from '#domain/error-value.ts';
-import { ClientActor } from '#domain/lab/node.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
+import { ClientActor } from '#broker/cluster/lab/model/node.ts';
 
 /**
  * The frames of both transports, Electron's IPC and the loopback socket. The socket carries a window's long frames in

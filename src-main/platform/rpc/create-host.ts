@@ -1,12 +1,12 @@
 import type { z } from 'zod';
-import { commandError } from '#domain/command-errors.ts';
-import { JetlabError } from '#domain/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Contract, Host } from '#features/contracts.ts';
 import type { Batch, Command, Feed, Topic } from '../protocol/contract.ts';
 import type { Caller, ItemSource, Served, ValueSource } from './serve.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /**
  * A command, topic or feed with its handler. It is loosely typed, because it is looked up by a name that is known only

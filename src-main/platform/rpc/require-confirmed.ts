@@ -1,4 +1,4 @@
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 
 /**
  * Throws unless the user has typed the expected name, as actions that lose data require.

@@ -1,5 +1,5 @@
-import type { JetlabError } from '#domain/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import {
   contract,
   type Contract,

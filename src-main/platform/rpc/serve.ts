@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Actor } from '#domain/lab/node.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Batch, Command, Feed, Topic } from '../protocol/contract.ts';
 
 /** The caller of a command. It is recorded as the actor of the command's effects. */

@@ -1,5 +1,5 @@
 import { appendFileSync, renameSync, statSync } from 'node:fs';
-import { maskSecrets } from '#broker/config/index.ts';
+import { maskSecrets } from '#broker/cluster/config/index.ts';
 
 export type LogSeverity = 'info' | 'warn' | 'error';
 

@@ -1,8 +1,8 @@
 import { chmodSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import Database from 'better-sqlite3';
-import { workspaceError } from '#domain/workspace-errors.ts';
-import { isDatabaseDamage } from '#domain/workspace-errors.ts';
+import { workspaceError } from '#basics/errors/workspace-errors.ts';
+import { isDatabaseDamage } from '#basics/errors/workspace-errors.ts';
 import { migrations as known } from './migrations/all.ts';
 import type { Migration } from './migrations/migration.ts';
 

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { ALIVE_AT_KEY } from '#features/timeline/service/store-keys.ts';
 import { TimelineStore, type NewEvent } from '#features/timeline/service/timeline-store.ts';
 import { openDatabase } from './database.ts';

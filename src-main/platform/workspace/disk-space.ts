@@ -1,6 +1,6 @@
 import { statfsSync } from 'node:fs';
-import type { JetlabError, ErrorCode } from '#domain/errors.ts';
-import { workspaceError } from '#domain/workspace-errors.ts';
+import type { JetlabError, ErrorCode } from '#basics/errors/errors.ts';
+import { workspaceError } from '#basics/errors/workspace-errors.ts';
 
 /** With less free space than this, SQLite and nats-server fail at their next larger write. */
 const MIN_FREE_BYTES = 1024 ** 2;

@@ -62,10 +62,10 @@ export function hostEntries(entryUrl: string): HostEntries {
   return {
     entries: isSource
       ? {
-          brokerHost: join(root, 'broker', 'host', 'main.ts'),
-          load: join(root, 'broker', 'load', 'main.ts'),
+          brokerHost: join(root, 'broker', 'observe', 'host', 'main.ts'),
+          load: join(root, 'broker', 'cluster', 'load', 'main.ts'),
           experimentClients: join(root, 'broker', 'experiment', 'client', 'main.ts'),
-          faultClient: join(root, 'broker', 'fault-client', 'main.ts'),
+          faultClient: join(root, 'broker', 'cluster', 'fault-client', 'main.ts'),
           standIns: join(root, 'src-main/features/play/service/stand-ins/main.ts'),
           sample: join(root, 'src-main/features/teaching/service/sample/main.ts'),
           cli: join(root, 'src-main/cli/main.ts'),

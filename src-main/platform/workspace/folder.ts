@@ -1,7 +1,7 @@
 import { accessSync, constants, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { workspaceError } from '#domain/workspace-errors.ts';
-import { isDiskFull } from '#domain/workspace-errors.ts';
+import { workspaceError } from '#basics/errors/workspace-errors.ts';
+import { isDiskFull } from '#basics/errors/workspace-errors.ts';
 
 /**
  * Creates the folder if necessary, and checks that it is writable by writing a test file. Reading the permission bits

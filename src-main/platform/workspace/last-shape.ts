@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LabShape, LabSize } from '#domain/lab/lab-shape.ts';
-import { compareNodes } from '#domain/lab/node-name.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { parseConf, type ConfNode } from '#domain/server-config/parse-conf.ts';
+import { parseConf, type ConfNode } from '#basics/nats/server-config/parse-conf.ts';
+import { LabShape, LabSize } from '#broker/cluster/lab/model/lab-shape.ts';
+import { compareNodes } from '#broker/cluster/lab/model/node-name.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 /**
  * Reads the lab's topology from the nats-server.conf files that these nodes last ran with. `null` if the files do not

@@ -1,7 +1,7 @@
 import { statSync, truncateSync } from 'node:fs';
 import Database from 'better-sqlite3';
-import { labError } from '#domain/lab/errors.ts';
-import { isDatabaseDamage } from '#domain/workspace-errors.ts';
+import { isDatabaseDamage } from '#basics/errors/workspace-errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { WorkspaceFiles } from './paths.ts';
 import { readRunFile } from './run-file.ts';
 

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 /** What can be learned from the folders of a node's stored data, without a running server. */
 export interface StoreContent {

@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 
 export type Notice = LabSnapshot['notices'][number];
 

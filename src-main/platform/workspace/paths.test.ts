@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { cacheDir } from '#broker/provision/index.ts';
+import { cacheDir } from '#broker/cluster/provision/index.ts';
 import { workspaceDir } from './paths.ts';
 
 const home = join('/', 'home', 'ada');

@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
 import { basename, join, resolve } from 'node:path';
-import { workspaceError } from '#domain/workspace-errors.ts';
+import { workspaceError } from '#basics/errors/workspace-errors.ts';
 import { otherOwner } from './other-owner.ts';
 import { findProject, isProject, PROJECT_FILE, projectWorkspace } from './project-folder.ts';
 

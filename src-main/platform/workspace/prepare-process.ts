@@ -1,4 +1,4 @@
-import { quoteFor } from '#domain/text/shell-word.ts';
+import { quoteFor } from '#basics/text/shell-word.ts';
 
 const NAMES = ['NODE_OPTIONS', 'NODE_EXTRA_CA_CERTS'] as const;
 

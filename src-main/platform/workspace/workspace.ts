@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Database } from 'better-sqlite3';
-import { workspaceError } from '#domain/workspace-errors.ts';
+import { workspaceError } from '#basics/errors/workspace-errors.ts';
 import { openDatabase, type OpenedDatabase } from './database.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import { hasNoSpace } from './disk-space.ts';

@@ -1,5 +1,5 @@
 import { rmSync } from 'node:fs';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { readRunFile, type RunFile } from './run-file.ts';
 
 export function writeRunFile(path: string, run: RunFile): void {

@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';

@@ -1,4 +1,4 @@
-import type { LabPhase } from '#domain/lab/lab.ts';
+import type { LabPhase } from '#broker/cluster/lab/model/lab.ts';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { ActionButton } from '../ActionButton.tsx';

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import type { NodeName, WipePreview } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { NodeName, WipePreview } from '#broker/cluster/lab/model/node.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';

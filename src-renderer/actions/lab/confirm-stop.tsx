@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { Stops } from '#features/cluster/model/memory-loss.ts';
 import type { Host } from '#features/contracts.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

@@ -1,5 +1,5 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';
 import type { World } from '#renderer/state/world.ts';
 import { offer, offerKey } from '../offer.ts';

@@ -1,7 +1,7 @@
-import { DEFAULT_BOUND_MS } from '#domain/lab/fault-bound.ts';
-import { isAllowed, NODE_OPERATIONS, type NodeAction } from '#domain/lab/node-operations.ts';
-import type { NodeName, NodeState } from '#domain/lab/node.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { DEFAULT_BOUND_MS } from '#broker/cluster/fault/model/fault-bound.ts';
+import { isAllowed, NODE_OPERATIONS, type NodeAction } from '#broker/cluster/lab/model/node-operations.ts';
+import type { NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
 import { writeFaultCommand } from '#features/fault/model/fault-command.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { useFaultBound } from '#renderer/state/fault-bound.ts';

@@ -1,6 +1,6 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { World } from '#renderer/state/world.ts';
 import { length } from '#renderer/ui/times.ts';
 import { toast } from '#renderer/ui/toasts.ts';

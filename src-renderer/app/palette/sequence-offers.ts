@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import { commandHere } from '#renderer/state/command-target.ts';
 import { streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';

@@ -1,5 +1,5 @@
 import { Fragment, useRef, useState } from 'react';
-import type { Access, AccessState } from '#domain/access/access.ts';
+import type { Access, AccessState } from '#broker/cluster/access/model/access.ts';
 import { stopsForLogins } from '#features/access/model/stops.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Access, AccessAccount, Share } from '#domain/access/access.ts';
+import type { Access, AccessAccount, Share } from '#broker/cluster/access/model/access.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { LAB_USER, type AccessState } from '#domain/access/access.ts';
+import { LAB_USER, type AccessState } from '#broker/cluster/access/model/access.ts';
 import type { AccessAnswer } from '#features/access/model/may.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';

@@ -1,4 +1,4 @@
-import type { Callout } from '#domain/access/callout.ts';
+import type { Callout } from '#broker/cluster/access/model/callout.ts';
 import { OPEN_MODE_BYPASS } from '#features/access/model/callout.ts';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';

@@ -1,4 +1,4 @@
-import type { AccessState } from '#domain/access/access.ts';
+import type { AccessState } from '#broker/cluster/access/model/access.ts';
 import { calloutSample, SAMPLE_FILE } from '#features/access/model/callout-sample.ts';
 import { calloutFacts, describeServed, formatRefusedClient } from '#features/access/model/callout.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';

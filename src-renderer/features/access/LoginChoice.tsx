@@ -1,4 +1,4 @@
-import type { Access, AccessState } from '#domain/access/access.ts';
+import type { Access, AccessState } from '#broker/cluster/access/model/access.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Button } from '#renderer/ui/Button.tsx';

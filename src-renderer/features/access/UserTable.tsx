@@ -1,4 +1,4 @@
-import { LAB_USER, type Access, type AccessAccount, type AccessUser } from '#domain/access/access.ts';
+import { LAB_USER, type Access, type AccessAccount, type AccessUser } from '#broker/cluster/access/model/access.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';

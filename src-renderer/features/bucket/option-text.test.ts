@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { FieldUnit } from '#domain/config/config-field.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
 import { readOption, writeOption } from './option-text.ts';
 
 test.each<[FieldUnit, unknown, unknown]>([

@@ -1,7 +1,7 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { parseBytes, writeBytes } from '#domain/text/bytes.ts';
-import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
+import { parseBytes, writeBytes } from '#basics/text/bytes.ts';
+import { nanosFromWire, parseDuration, writeDuration } from '#basics/text/duration.ts';
 import { parsePairs, writePairs } from './pairs.ts';
 
 /** Formats the value of an option as the user would type it. An unlimited duration or size gives an empty string. */

@@ -1,5 +1,5 @@
 import { useId, useState } from 'react';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { bucketChanges } from '#features/bucket/model/bucket-changes.ts';
 import {
   error,

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { startAll } from '#renderer/actions/lab/index.ts';
 import { ElectionReplay } from '#renderer/features/election/index.ts';

@@ -1,5 +1,5 @@
 import { useId, useState, type KeyboardEvent } from 'react';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,5 +1,5 @@
 import type { Ref } from 'react';
-import type { NodeHistory } from '#domain/lab/node.ts';
+import type { NodeHistory } from '#broker/cluster/lab/model/node.ts';
 import { goesOnAt, isCutOff, isolationOf, markNode, type NodeMark } from '#renderer/features/fault/index.ts';
 import { HealthMark } from '#renderer/features/health/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';

@@ -1,5 +1,5 @@
 import { memo } from 'react';
-import type { NodeHistory } from '#domain/lab/node.ts';
+import type { NodeHistory } from '#broker/cluster/lab/model/node.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { bytes, count, percent } from '#renderer/ui/figures.ts';
 import styles from './NodeMetrics.module.css';

@@ -1,5 +1,5 @@
-import { formatChange } from '#domain/member/format.ts';
-import type { MemberOperation } from '#domain/member/member-change.ts';
+import { formatChange } from '#broker/cluster/member/model/format.ts';
+import type { MemberOperation } from '#broker/cluster/member/model/member-change.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { stopLoad } from '#renderer/features/load/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

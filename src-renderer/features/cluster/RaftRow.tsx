@@ -1,4 +1,4 @@
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 import { ActionMenu, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
 import { stepDown } from '#renderer/actions/lab/index.ts';
 import { moveReplica } from '#renderer/features/member/index.ts';

@@ -1,4 +1,4 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { isolationOf } from '#renderer/features/fault/index.ts';
 import { viewCatchUp } from './catch-up.ts';
 import { formatApart } from './link-view.ts';

@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { useRttRecorder } from '#renderer/features/fault/index.ts';
 import { ProgramLanes } from '#renderer/features/program/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

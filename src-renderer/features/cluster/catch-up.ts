@@ -1,4 +1,4 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 
 export interface CatchUp {
   node: string;

@@ -1,5 +1,5 @@
-import { operationOfEvent } from '#domain/lab/node-operations.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import { operationOfEvent } from '#broker/cluster/lab/model/node-operations.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 
 /**

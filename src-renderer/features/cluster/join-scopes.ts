@@ -1,5 +1,5 @@
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import type { JoinSnapshot } from '#domain/lab/lab.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { JoinSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { siteTarget, type LinkTarget } from '#renderer/features/fault/index.ts';
 import { formatRtt } from './link-view.ts';
 

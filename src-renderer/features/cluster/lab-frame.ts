@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import { portBlock } from '#domain/lab/port-block.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import { portBlock } from '#broker/cluster/ports/model/port-block.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { useLiveTopic } from '#renderer/host/index.ts';
 import { useReplay } from '#renderer/state/replay.ts';

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Injection } from '#domain/lab/fault.ts';
-import { NAMED_SHAPES, nodesOf, sitesOf } from '#domain/lab/lab-shape.ts';
-import type { LinkSnapshot } from '#domain/lab/lab.ts';
-import type { NodeState } from '#domain/lab/node.ts';
-import { sampleInjection } from '#domain/lab/testing/sample-injection.ts';
-import { KILLED, sampleLab, sampleLink, sampleNode } from '#domain/lab/testing/samples.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import { sampleInjection } from '#broker/cluster/fault/testing/sample-injection.ts';
+import { NAMED_SHAPES, nodesOf, sitesOf } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
+import { KILLED, sampleLab, sampleLink, sampleNode } from '#broker/cluster/lab/model/testing/samples.ts';
 import { siteTarget, type LinkMark } from '#renderer/features/fault/index.ts';
 import { formatApart, viewJoin, viewLink } from './link-view.ts';
 

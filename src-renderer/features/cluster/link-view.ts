@@ -1,7 +1,7 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import type { JoinSnapshot, LinkSnapshot } from '#domain/lab/lab.ts';
-import type { NodeSnapshot, NodeState } from '#domain/lab/node.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { JoinSnapshot, LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeSnapshot, NodeState } from '#broker/cluster/lab/model/node.ts';
 import { markLink, siteTarget, stops, touching, type LinkMark } from '#renderer/features/fault/index.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { lasting, latency } from '#renderer/ui/times.ts';

@@ -1,4 +1,4 @@
-import type { LoadStatus } from '#domain/lab/load.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { latency, length } from '#renderer/ui/times.ts';
 

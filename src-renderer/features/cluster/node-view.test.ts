@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { NodeState } from '#domain/lab/node.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import { nodeStory, viewNode } from './node-view.ts';
 
 const now = new Date(2026, 10, 21, 14, 32, 15).getTime();

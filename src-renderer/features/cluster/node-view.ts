@@ -1,4 +1,4 @@
-import type { Actor, NodeSnapshot, NodeState } from '#domain/lab/node.ts';
+import type { Actor, NodeSnapshot, NodeState } from '#broker/cluster/lab/model/node.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { ago, lasting } from '#renderer/ui/times.ts';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { LoadStatus } from '#domain/lab/load.ts';
-import type { NodeState } from '#domain/lab/node.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { viewNode } from './node-view.ts';
 import { projectorFigure, projectorLabel } from './projector-view.ts';
 import { layoutTopology, wholeFit } from './topology/geometry.ts';

@@ -1,5 +1,5 @@
-import type { LoadStatus } from '#domain/lab/load.ts';
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 import type { NodeMark } from '#renderer/features/fault/index.ts';
 import { count } from '#renderer/ui/figures.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 import {
   catchUpFigure,
   filterGroups,

@@ -1,4 +1,4 @@
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 import { takesLoad } from '#features/load/model/takes-load.ts';
 import { count, percent } from '#renderer/ui/figures.ts';
 

@@ -1,4 +1,4 @@
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 import { count, percent } from '#renderer/ui/figures.ts';
 
 /** A small label on a node's card that shows a Raft role. It can name a stream, but consumers are only counted. */

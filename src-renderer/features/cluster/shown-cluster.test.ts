@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleGroup, sampleLab, sampleLink, sampleNode } from '#domain/lab/testing/samples.ts';
+import { sampleGroup, sampleLab, sampleLink, sampleNode } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { PastCluster } from '#renderer/features/timeline/index.ts';
 import { liveCluster, pastCluster } from './shown-cluster.ts';
 

@@ -1,6 +1,6 @@
-import type { JoinSnapshot, LabSnapshot } from '#domain/lab/lab.ts';
-import type { NodeSnapshot, NodeState } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { JoinSnapshot, LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeSnapshot, NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { PastCluster, PastNode } from '#renderer/features/timeline/index.ts';
 
 /** A node as it is shown. `isKnown` is `false` if the node has no event before the time selected on the timeline. */

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { isSetFault, setAt } from '#renderer/features/fault/index.ts';
 import { clusterAt } from '#renderer/features/timeline/index.ts';
 import { useLiveTopic, useTopic, useTopicPart } from '#renderer/host/index.ts';

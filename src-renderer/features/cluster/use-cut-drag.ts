@@ -1,5 +1,5 @@
 import { useEffect, useState, type PointerEvent } from 'react';
-import type { JoinSnapshot, LinkSnapshot } from '#domain/lab/lab.ts';
+import type { JoinSnapshot, LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { runAction, useToolsNow } from '#renderer/actions/index.ts';
 import { crossedLinks, cutDrawn, cutOf, type Cut } from '#renderer/features/fault/index.ts';
 import type { LinkLine, Point } from './topology/boxes.ts';

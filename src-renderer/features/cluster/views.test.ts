@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import type { LoadStatus } from '#domain/lab/load.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { sampleEvent, sampleGroup } from '#domain/lab/testing/samples.ts';
+import { sampleEvent, sampleGroup } from '#broker/cluster/lab/model/testing/samples.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { EventKind } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { timeLeft, viewCatchUp, withSample } from './catch-up.ts';

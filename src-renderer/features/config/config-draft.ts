@@ -1,4 +1,4 @@
-import type { ConfigField } from '#domain/config/config-field.ts';
+import type { ConfigField } from '#basics/nats/config-field.ts';
 
 /**
  * A stream or consumer configuration, with the field names of the JetStream API. An absent field has the server's

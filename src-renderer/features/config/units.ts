@@ -1,6 +1,6 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import type { Unit } from '#renderer/ui/unit-value.ts';
 
 interface NumberUnits {

@@ -1,4 +1,4 @@
-import { formatLimits, setLimits } from '#domain/limits/limit-text.ts';
+import { formatLimits, setLimits } from '#broker/cluster/limits/model/limit-text.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';

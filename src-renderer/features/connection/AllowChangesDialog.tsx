@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Connection } from '#domain/connection/connection.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';

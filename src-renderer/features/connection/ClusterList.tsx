@@ -1,4 +1,4 @@
-import type { Connection } from '#domain/connection/connection.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

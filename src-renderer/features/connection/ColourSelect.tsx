@@ -1,4 +1,4 @@
-import { CONNECTION_COLOURS, type ConnectionColour } from '#domain/connection/connection.ts';
+import { CONNECTION_COLOURS, type ConnectionColour } from '#basics/nats/connection.ts';
 import type { FieldIds } from '#renderer/ui/Field.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { TargetDot } from './TargetDot.tsx';

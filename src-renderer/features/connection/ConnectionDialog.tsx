@@ -1,5 +1,5 @@
 import { useState, type ClipboardEvent } from 'react';
-import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import {
   NEW_CONNECTION,
   SECRET_WORDS,

@@ -1,10 +1,10 @@
 import { useState } from 'react';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { ErrorData } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { parseTime } from '#domain/text/moment.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import { parseTime } from '#basics/text/moment.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { openTarget } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';

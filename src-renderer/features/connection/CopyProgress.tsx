@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { copiedSum, describeCopied, type CopiedStream, type CopyJob } from '#features/connection/model/copy.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Meter } from '#renderer/ui/Meter.tsx';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { Diagnosis, DiagnosisStep, ServerDiagnosis } from '#features/connection/model/diagnosis.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Icon, type IconName } from '#renderer/ui/Icon.tsx';

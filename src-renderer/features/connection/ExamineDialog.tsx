@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Connection } from '#domain/connection/connection.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';

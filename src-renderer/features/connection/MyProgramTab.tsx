@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { LAB_USER } from '#domain/access/access.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import { LAB_USER } from '#broker/cluster/access/model/access.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { lacksForPrograms } from '#features/access/model/may.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { connectionHelp } from '#features/codegen/model/connection-snippets.ts';

@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';
 import { Plate } from '#renderer/ui/Plate.tsx';
 import { TableHead } from '#renderer/ui/TableHead.tsx';

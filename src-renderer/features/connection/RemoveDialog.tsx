@@ -1,4 +1,4 @@
-import type { Connection } from '#domain/connection/connection.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,4 +1,4 @@
-import type { ConnectionColour } from '#domain/connection/connection.ts';
+import type { ConnectionColour } from '#basics/nats/connection.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import styles from './TargetDot.module.css';
 

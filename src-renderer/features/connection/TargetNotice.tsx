@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { TargetState } from '#domain/connection/connection.ts';
+import type { TargetState } from '#basics/nats/connection.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { openTarget } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';

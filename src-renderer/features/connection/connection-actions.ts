@@ -1,4 +1,4 @@
-import type { Connection } from '#domain/connection/connection.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { currentTarget, navigate, openTarget } from '#renderer/state/route.ts';
 import type { World } from '#renderer/state/world.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { Connection } from '#domain/connection/connection.ts';
-import type { ErrorValue } from '#domain/error-value.ts';
+import type { ErrorValue } from '#basics/errors/error-value.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';

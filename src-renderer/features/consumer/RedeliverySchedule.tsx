@@ -1,4 +1,4 @@
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { redeliverySchedule, type ConsumerConfig, type Redeliveries } from '#features/config/model/consumer/index.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { counted } from '#renderer/ui/figures.ts';

@@ -1,5 +1,5 @@
-import { shellWord } from '#domain/text/shell-word.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import { copyCommand, defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

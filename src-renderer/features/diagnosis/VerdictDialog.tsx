@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { Figure } from '#domain/check-result.ts';
-import { formatCheck } from '#domain/format-check.ts';
-import { formatClock } from '#domain/text/elapsed.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatCheck } from '#basics/check/format-check.ts';
+import { formatClock } from '#basics/text/elapsed.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { answerOf, longFindings } from '#features/diagnosis/model/answer.ts';

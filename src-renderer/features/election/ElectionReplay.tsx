@@ -1,5 +1,5 @@
 import { useMemo, useState, type KeyboardEvent } from 'react';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { electionDiagram } from '#features/election/model/diagram.ts';
 import type { Election } from '#features/election/model/observed.ts';
 import { electionScenes } from '#features/election/model/scene.ts';

@@ -2,7 +2,7 @@ import { Encoder } from 'modern-gif';
 import encoderUrl from 'modern-gif/worker?url';
 import { flushSync } from 'react-dom';
 import { createRoot } from 'react-dom/client';
-import { svgText } from '#domain/text/svg-text.ts';
+import { svgText } from '#basics/text/svg-text.ts';
 import { wrapped } from '#features/election/model/diagram.ts';
 import type { SceneNode } from '#features/election/model/scene.ts';
 import type { ElectionStep } from '#features/election/model/steps.ts';

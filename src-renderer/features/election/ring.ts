@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 export interface Point {
   x: number;

@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { ObservedMessage } from '#features/election/model/observed.ts';
 
 /** A message in transit over one link of the topology view. */

@@ -1,6 +1,6 @@
-import type { ExperimentEntry, ExperimentRun } from '#domain/experiment/experiment.ts';
-import { nodesStoppedBy, STOPS_REPLICAS } from '#domain/experiment/stopped-nodes.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { ExperimentEntry, ExperimentRun } from '#broker/experiment/model/experiment.ts';
+import { nodesStoppedBy, STOPS_REPLICAS } from '#broker/experiment/model/stopped-nodes.ts';
 import { confirmStop, defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { useDrafts } from '#renderer/features/files/drafts.ts';
 import type { HostClient } from '#renderer/host/index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ExperimentEntry } from '#domain/experiment/experiment.ts';
+import type { ExperimentEntry } from '#broker/experiment/model/experiment.ts';
 import type { World } from '#renderer/state/world.ts';
 import { experimentOffers } from './experiment-actions.tsx';
 

@@ -1,4 +1,4 @@
-import type { ExperimentEntry } from '#domain/experiment/experiment.ts';
+import type { ExperimentEntry } from '#broker/experiment/model/experiment.ts';
 
 export type OneFile = Pick<ExperimentEntry, 'file' | 'from'>;
 

@@ -1,4 +1,4 @@
-import type { ExperimentRun, LiveResult, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, LiveResult, RunSummary } from '#broker/experiment/model/experiment.ts';
 
 const result = (id: string, title: string, over: Partial<LiveResult> = {}): LiveResult => ({
   id,

@@ -1,5 +1,5 @@
-import type { ErrorData } from '#domain/errors.ts';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 
 export type RunState = { at: 'waiting' } | { at: 'refused'; error: ErrorData } | { at: 'here'; run: ExperimentRun };

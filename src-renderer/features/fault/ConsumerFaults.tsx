@@ -1,5 +1,5 @@
 import { useId, useState, type KeyboardEvent } from 'react';
-import type { Injection } from '#domain/lab/fault.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { ActionButton, matches, type Action } from '#renderer/actions/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

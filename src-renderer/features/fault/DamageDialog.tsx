@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import type { FaultRecipe } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { Field } from '#renderer/ui/Field.tsx';

@@ -1,4 +1,4 @@
-import type { FaultDirection } from '#domain/lab/fault.ts';
+import type { FaultDirection } from '#broker/cluster/fault/model/fault.ts';
 import { runAction, useToolsNow } from '#renderer/actions/index.ts';
 import { Slider } from '#renderer/ui/Slider.tsx';
 import { bandwidthScale, delayScale, gapScale, jitterScale, sliceScale, USUAL_GAP_MS } from './fault-scales.ts';

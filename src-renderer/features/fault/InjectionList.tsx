@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import type { Injection } from '#domain/lab/fault.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { cx } from '#renderer/ui/cx.ts';

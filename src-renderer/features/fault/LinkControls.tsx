@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { FaultDirection, Injection } from '#domain/lab/fault.ts';
+import type { FaultDirection, Injection } from '#broker/cluster/fault/model/fault.ts';
 import { ActionButton, availability, menuEntry, useActionTools } from '#renderer/actions/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';

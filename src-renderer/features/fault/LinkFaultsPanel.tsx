@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import { BoundField } from './BoundField.tsx';

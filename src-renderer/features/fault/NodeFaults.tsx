@@ -1,5 +1,5 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { killNode, lameDuckNode, pauseNode, restartNode, stopNode } from '#renderer/actions/lab/index.ts';
 import { cx } from '#renderer/ui/cx.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { NodeName } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { SecondReplica } from './SecondReplica.tsx';

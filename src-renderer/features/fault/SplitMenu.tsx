@@ -1,5 +1,5 @@
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { ActionMenu, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import type { World } from '#renderer/state/world.ts';

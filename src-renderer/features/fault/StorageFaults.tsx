@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import { isJetlabError } from '#domain/errors.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { parseBytes, writeBytes } from '#domain/text/bytes.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseBytes, writeBytes } from '#basics/text/bytes.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { wipeNode } from '#renderer/actions/lab/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

@@ -1,5 +1,5 @@
-import type { FaultRecipe } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 interface Point {
   x: number;

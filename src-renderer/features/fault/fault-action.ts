@@ -1,4 +1,4 @@
-import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
+import type { FaultRecipe, Injection } from '#broker/cluster/fault/model/fault.ts';
 import { writeFaultCommand } from '#features/fault/model/fault-command.ts';
 import type { ActionTools } from '#renderer/actions/action.ts';
 import { defineAction, type Action } from '#renderer/actions/index.ts';

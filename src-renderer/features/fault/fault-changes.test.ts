@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { n2n3, sampleInjection } from '#domain/lab/testing/sample-injection.ts';
+import { n2n3, sampleInjection } from '#broker/cluster/fault/testing/sample-injection.ts';
 import { faultChanges } from './fault-changes.ts';
 
 const pending = { state: 'pending', evidence: '', at: null, tookMs: null } as const;

@@ -1,4 +1,4 @@
-import type { Injection } from '#domain/lab/fault.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { length } from '#renderer/ui/times.ts';
 
 /**

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { n2n3, sampleInjection } from '#domain/lab/testing/sample-injection.ts';
-import { sampleGroup, sampleLab, sampleLink } from '#domain/lab/testing/samples.ts';
+import { n2n3, sampleInjection } from '#broker/cluster/fault/testing/sample-injection.ts';
+import { NAMED_SHAPES, sitesOf } from '#broker/cluster/lab/model/lab-shape.ts';
+import { sampleGroup, sampleLab, sampleLink } from '#broker/cluster/lab/model/testing/samples.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { World } from '#renderer/state/world.ts';
 import { faultOffers } from './fault-offers.ts';
 

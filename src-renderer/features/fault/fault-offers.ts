@@ -1,5 +1,5 @@
-import type { NodeAim } from '#domain/lab/fault.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { offer, type Offer } from '#renderer/actions/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';
 import type { World } from '#renderer/state/world.ts';

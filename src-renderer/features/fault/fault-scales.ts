@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { formatBytes, parseBytes } from '#domain/text/bytes.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { formatBytes, parseBytes } from '#basics/text/bytes.ts';
 import type { SliderScale } from '#renderer/ui/slider-scale.ts';
 
 /** The longest delay that the host accepts. Dragging the slider reaches only `TRACK_MS`. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
-import { n2n3, sampleInjection } from '#domain/lab/testing/sample-injection.ts';
+import { n2n3, sampleInjection } from '#broker/cluster/fault/testing/sample-injection.ts';
+import { NAMED_SHAPES, sitesOf } from '#broker/cluster/lab/model/lab-shape.ts';
 import { formatAim, formatRole, viewProof, viewTime } from './format.ts';
 import { siteTarget } from './link-target.ts';
 

@@ -1,5 +1,5 @@
-import type { FaultProof, FaultRecipe, Injection, LinkAim, NodeAim } from '#domain/lab/fault.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import type { FaultProof, FaultRecipe, Injection, LinkAim, NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import { groupName } from '#renderer/actions/lab/group-name.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { ago, clock, lasting, length } from '#renderer/ui/times.ts';

@@ -1,4 +1,4 @@
-import type { FaultDirection } from '#domain/lab/fault.ts';
+import type { FaultDirection } from '#broker/cluster/fault/model/fault.ts';
 import { writeFaultCommand } from '#features/fault/model/fault-command.ts';
 import { defineAction, type Action } from '#renderer/actions/index.ts';
 import { useFaultBound } from '#renderer/state/fault-bound.ts';

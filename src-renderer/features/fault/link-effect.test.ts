@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 import { effectOnRaft } from './link-effect.ts';
 
 const member = (node: string, role: RaftMember['role'], behind: number | null = null): RaftMember => ({

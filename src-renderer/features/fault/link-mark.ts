@@ -1,4 +1,4 @@
-import type { Injection } from '#domain/lab/fault.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { lasting } from '#renderer/ui/times.ts';
 import { bandwidthScale, delayScale } from './fault-scales.ts';
 import { byWhom } from './format.ts';

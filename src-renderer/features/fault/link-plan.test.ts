@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { n2n3, sampleInjection } from '#domain/lab/testing/sample-injection.ts';
+import { n2n3, sampleInjection } from '#broker/cluster/fault/testing/sample-injection.ts';
 import { planReset, planShape } from './link-plan.ts';
 import type { LinkTarget } from './link-target.ts';
 import { readLink } from './read-link.ts';

@@ -1,4 +1,4 @@
-import type { FaultDirection, FaultRecipe, Injection } from '#domain/lab/fault.ts';
+import type { FaultDirection, FaultRecipe, Injection } from '#broker/cluster/fault/model/fault.ts';
 import { aimOf, otherDirection, directionsOn, type LinkTarget } from './link-target.ts';
 import { ofKind, type LinkFaults } from './read-link.ts';
 

@@ -1,7 +1,7 @@
-import type { FaultDirection, FaultRecipe, Injection, LinkAim } from '#domain/lab/fault.ts';
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { siteLinksBetween } from '#domain/lab/port-block.ts';
+import type { FaultDirection, FaultRecipe, Injection, LinkAim } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { siteLinksBetween } from '#broker/cluster/ports/model/port-block.ts';
 
 /**
  * A direction on the selected links. For one route, `forward` is from its first node to its second. For a client link,

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { FaultRecipe } from '#domain/lab/fault.ts';
-import type { LinkSnapshot } from '#domain/lab/lab.ts';
-import { n2n3, sampleInjection } from '#domain/lab/testing/sample-injection.ts';
-import { sampleLink } from '#domain/lab/testing/samples.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
+import { n2n3, sampleInjection } from '#broker/cluster/fault/testing/sample-injection.ts';
+import type { LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import { sampleLink } from '#broker/cluster/lab/model/testing/samples.ts';
 import { markLink } from './link-mark.ts';
 import type { LinkTarget } from './link-target.ts';
 import { isolationOf, markNode } from './node-mark.ts';

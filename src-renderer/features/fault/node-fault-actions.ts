@@ -1,5 +1,5 @@
-import type { NodeAim } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { defineAction } from '#renderer/actions/index.ts';
 import type { World } from '#renderer/state/world.ts';
 import { bytes } from '#renderer/ui/figures.ts';

@@ -1,6 +1,6 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LinkSnapshot } from '#domain/lab/lab.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { bytes } from '#renderer/ui/figures.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { startOf } from './link-target.ts';

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { FaultDirection, FaultRecipe, LinkAim } from '#domain/lab/fault.ts';
-import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
-import { n2n3, sampleInjection } from '#domain/lab/testing/sample-injection.ts';
+import type { FaultDirection, FaultRecipe, LinkAim } from '#broker/cluster/fault/model/fault.ts';
+import { n2n3, sampleInjection } from '#broker/cluster/fault/testing/sample-injection.ts';
+import { NAMED_SHAPES, sitesOf } from '#broker/cluster/lab/model/lab-shape.ts';
 import { siteTarget, directionNames, directionsOn, type LinkTarget } from './link-target.ts';
 import { figureOf, ofKind, readLink, setAt, touching } from './read-link.ts';
 

@@ -1,4 +1,4 @@
-import type { FaultDirection, FaultKind, Injection } from '#domain/lab/fault.ts';
+import type { FaultDirection, FaultKind, Injection } from '#broker/cluster/fault/model/fault.ts';
 import { expandDirection, directionsOn, type LinkTarget, type Direction } from './link-target.ts';
 
 /** The faults in one direction of a link. */

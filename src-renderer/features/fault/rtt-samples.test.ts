@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleLink } from '#domain/lab/testing/samples.ts';
+import { sampleLink } from '#broker/cluster/lab/model/testing/samples.ts';
 import { RTT_SPAN_MS, rttFigures, rttPath, withRtt, type RttSamples } from './rtt-samples.ts';
 
 const after = (figures: (number | null)[], everyMs: number): RttSamples =>

@@ -1,4 +1,4 @@
-import type { LinkSnapshot } from '#domain/lab/lab.ts';
+import type { LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { sparklinePaths, type SparklinePaths } from '#renderer/ui/sparkline-paths.ts';
 
 /** A route's round-trip time at one moment. `ms` is `null` if there was no measurement. */

@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { writeFaultCommand } from '#features/fault/model/fault-command.ts';
 import { defineAction } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import type { FileProblem } from '#domain/yaml/file-problem.ts';
+import type { FileProblem } from '#basics/yaml/file-problem.ts';
 import { CodeEditor } from '#renderer/ui/code-editor/CodeEditor.tsx';
 import type { CodeEditorProps } from '#renderer/ui/code-editor/editor-text.ts';
 import { offsetOf, wordAt } from '#renderer/ui/code-editor/text-position.ts';

@@ -1,7 +1,7 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
-import type { FileProblem } from '#domain/yaml/file-problem.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { FileProblem } from '#basics/yaml/file-problem.ts';
 import { useDrafts } from './drafts.ts';
 
 const CHECK_AFTER_MS = 250;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleGroup, sampleNode } from '#domain/lab/testing/samples.ts';
+import { sampleGroup, sampleNode } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { signalsOf } from './signals.ts';

@@ -1,5 +1,5 @@
-import type { NodeSnapshot } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { NodeSnapshot } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';

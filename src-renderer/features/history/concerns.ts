@@ -1,4 +1,4 @@
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { consumerGroupId, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { Asset } from '#features/history/model/asset.ts';
 

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { columnKey, type ChosenColumns } from '#features/import/model/formats/table/column-uses.ts';
 import { isNothing, type ImportedDesign } from '#features/import/model/imported-design.ts';
 import { IMPORTS } from '#features/import/model/imports.ts';

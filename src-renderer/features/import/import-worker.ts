@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { importFiles, opensAsDesign } from '#features/import/model/files/files.ts';
 import type { ImportAnswer, ImportAsk } from './read-given.ts';
 

@@ -1,4 +1,4 @@
-import { fileText } from '#domain/text/file-text.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import { importError } from '#features/import/model/errors.ts';
 import { createDesign, shown } from '#renderer/features/design/document/design-files.ts';
 import type { HostClient } from '#renderer/host/index.ts';

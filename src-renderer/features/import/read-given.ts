@@ -1,5 +1,5 @@
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { GivenFile } from '#features/import/model/files/given-file.ts';
 import type { ChosenColumns } from '#features/import/model/formats/table/column-uses.ts';
 import type { ImportResult } from '#features/import/model/index.ts';

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { ChosenColumns, ReadColumn } from '#features/import/model/formats/table/column-uses.ts';
 import type { ImportedDesign } from '#features/import/model/imported-design.ts';
 import type { Given } from './given.ts';

@@ -1,5 +1,5 @@
-import type { ErrorValue } from '#domain/error-value.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import type { ErrorValue } from '#basics/errors/error-value.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 
 /**
  * Converts an error that arrived in a feed to `ErrorData`. This also works for a code that this version of Jetlab does

@@ -1,4 +1,4 @@
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
 import type { KvOperation, KvReadSource } from '#features/kv/model/kv-entry.ts';
 

@@ -1,4 +1,4 @@
-import { nodesOf } from '#domain/lab/lab-shape.ts';
+import { nodesOf } from '#broker/cluster/lab/model/lab-shape.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { LabState } from '#features/lab-state/model/lab-state.ts';
 import { useCall, useHost } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

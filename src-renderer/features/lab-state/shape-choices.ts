@@ -1,5 +1,5 @@
-import { LAB_SIZES, NAMED_SHAPES, sitesOf, type PlainShape } from '#domain/lab/lab-shape.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import { LAB_SIZES, NAMED_SHAPES, sitesOf, type PlainShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { counted } from '#renderer/ui/figures.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
-import { isJetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { CommandName, InputOf, OutputOf } from '#features/contracts.ts';
 import { useHost, useWork } from '#renderer/host/index.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';

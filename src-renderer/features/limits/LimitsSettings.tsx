@@ -1,6 +1,12 @@
 import { useState } from 'react';
-import { formatOrigin, LIMIT_FIELDS, LIMIT_NAMES, parseLimits, writeLimits } from '#domain/limits/limit-text.ts';
-import type { LabLimits, LimitName, LimitOrigin } from '#domain/limits/limits.ts';
+import {
+  formatOrigin,
+  LIMIT_FIELDS,
+  LIMIT_NAMES,
+  parseLimits,
+  writeLimits,
+} from '#broker/cluster/limits/model/limit-text.ts';
+import type { LabLimits, LimitName, LimitOrigin } from '#broker/cluster/limits/model/limits.ts';
 import { restartsFor } from '#features/limits/model/change.ts';
 import { WRITTEN } from '#features/limits/model/written.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';

@@ -1,4 +1,4 @@
-import { setLimits } from '#domain/limits/limit-text.ts';
+import { setLimits } from '#broker/cluster/limits/model/limit-text.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';

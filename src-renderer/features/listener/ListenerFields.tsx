@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { ALL_ADDRESSES, LOCALHOST, Origin } from '#domain/lab/listeners.ts';
+import { ALL_ADDRESSES, LOCALHOST, Origin } from '#broker/cluster/link/model/listeners.ts';
 import type { ListenerState } from '#features/listener/model/state.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

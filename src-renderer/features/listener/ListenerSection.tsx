@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { PROTOCOL_NAMES, type Listeners } from '#domain/lab/listeners.ts';
+import { PROTOCOL_NAMES, type Listeners } from '#broker/cluster/link/model/listeners.ts';
 import { listenerHelp } from '#features/listener/model/help.ts';
 import {
   allUrlsOf,

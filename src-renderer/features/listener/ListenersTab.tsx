@@ -1,4 +1,4 @@
-import { ALL_ADDRESSES, LOCALHOST, PROTOCOL_NAMES } from '#domain/lab/listeners.ts';
+import { ALL_ADDRESSES, LOCALHOST, PROTOCOL_NAMES } from '#broker/cluster/link/model/listeners.ts';
 import type { ListenerState } from '#features/listener/model/state.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { counted } from '#renderer/ui/figures.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { LoadPlan } from '#domain/lab/load.ts';
+import type { LoadPlan } from '#broker/cluster/load/model/load.ts';
 import { takesLoad } from '#features/load/model/takes-load.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { useTopic, useWork, type HostClient } from '#renderer/host/index.ts';

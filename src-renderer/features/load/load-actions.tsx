@@ -1,5 +1,5 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import { takesLoad } from '#features/load/model/takes-load.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

@@ -1,7 +1,7 @@
-import { isJetlabError } from '#domain/errors.ts';
-import type { LoadPlan } from '#domain/lab/load.ts';
-import { checkSubject, describeSubjectProblem, hasWildcard } from '#domain/subject/subject.ts';
-import { parseBytes, writeBytes } from '#domain/text/bytes.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { checkSubject, describeSubjectProblem, hasWildcard } from '#basics/subject/subject.ts';
+import { parseBytes, writeBytes } from '#basics/text/bytes.ts';
+import type { LoadPlan } from '#broker/cluster/load/model/load.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { count } from '#renderer/ui/figures.ts';
 import { notCaptured } from './sample-subjects.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
+import { hasWildcard, subjectMatches } from '#basics/subject/subject.ts';
 import { notCaptured, sampleSubjects } from './sample-subjects.ts';
 
 test('samples are literal and the stream captures each of them', () => {

@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 
 /** Sample tokens that replace wildcards. A subject's first wildcard uses the first list, and so on. */
 const samples = [

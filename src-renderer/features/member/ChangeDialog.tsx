@@ -1,8 +1,8 @@
 import { useState, type ReactNode } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { formatChange } from '#domain/member/format.ts';
-import type { MemberChange } from '#domain/member/member-change.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { formatChange } from '#broker/cluster/member/model/format.ts';
+import type { MemberChange } from '#broker/cluster/member/model/member-change.ts';
 import { useAnswer, useHost, useTopic, useTopicPart } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';

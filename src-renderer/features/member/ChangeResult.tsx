@@ -1,5 +1,5 @@
-import { formatLoadVerdict, formatMembers, isImpaired } from '#domain/member/format.ts';
-import type { MemberOperation } from '#domain/member/member-change.ts';
+import { formatLoadVerdict, formatMembers, isImpaired } from '#broker/cluster/member/model/format.ts';
+import type { MemberOperation } from '#broker/cluster/member/model/member-change.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { Section } from '#renderer/ui/Inspector.tsx';

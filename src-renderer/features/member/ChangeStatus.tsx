@@ -1,5 +1,5 @@
-import { formatChange } from '#domain/member/format.ts';
-import type { MemberOperation } from '#domain/member/member-change.ts';
+import { formatChange } from '#broker/cluster/member/model/format.ts';
+import type { MemberOperation } from '#broker/cluster/member/model/member-change.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Meter } from '#renderer/ui/Meter.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';

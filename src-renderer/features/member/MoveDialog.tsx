@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { Field } from '#renderer/ui/Field.tsx';

@@ -1,5 +1,5 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { MemberOperation } from '#domain/member/member-change.ts';
+import type { MemberOperation } from '#broker/cluster/member/model/member-change.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import styles from './MoveLayer.module.css';

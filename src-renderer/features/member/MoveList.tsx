@@ -1,4 +1,4 @@
-import type { MemberOperation, ReplicaMove } from '#domain/member/member-change.ts';
+import type { MemberOperation, ReplicaMove } from '#broker/cluster/member/model/member-change.ts';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Meter } from '#renderer/ui/Meter.tsx';

@@ -1,5 +1,5 @@
-import { formatOutcome } from '#domain/member/format.ts';
-import type { MemberPlan, PlannedGroup } from '#domain/member/member-change.ts';
+import { formatOutcome } from '#broker/cluster/member/model/format.ts';
+import type { MemberPlan, PlannedGroup } from '#broker/cluster/member/model/member-change.ts';
 import { ActionButton, type Action } from '#renderer/actions/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';

@@ -1,4 +1,4 @@
-import type { MemberStep, PlannedStep } from '#domain/member/member-change.ts';
+import type { MemberStep, PlannedStep } from '#broker/cluster/member/model/member-change.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';

@@ -1,5 +1,5 @@
-import type { MemberChange } from '#domain/member/member-change.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
+import type { MemberChange } from '#broker/cluster/member/model/member-change.ts';
 
 /** Returns the `jetlab` CLI command that performs this change of cluster members. */
 export function changeCommand(change: MemberChange): string {

@@ -1,4 +1,4 @@
-import type { MemberChange } from '#domain/member/member-change.ts';
+import type { MemberChange } from '#broker/cluster/member/model/member-change.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 
 /** The icon for each kind of change of cluster members. */

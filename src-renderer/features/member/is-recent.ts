@@ -1,4 +1,4 @@
-import type { MemberOperation } from '#domain/member/member-change.ts';
+import type { MemberOperation } from '#broker/cluster/member/model/member-change.ts';
 
 /** How long the cluster diagram shows the result of a change of cluster members. */
 const SHOWN_MS = 30_000;

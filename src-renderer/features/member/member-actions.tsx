@@ -1,5 +1,5 @@
-import { formatChange } from '#domain/member/format.ts';
-import type { MemberChange } from '#domain/member/member-change.ts';
+import { formatChange } from '#broker/cluster/member/model/format.ts';
+import type { MemberChange } from '#broker/cluster/member/model/member-change.ts';
 import { defineAction, offer, type Action, type Offer } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { nodeOf, type World } from '#renderer/state/world.ts';

@@ -1,6 +1,6 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { formatAbsent, isImpaired } from '#domain/member/format.ts';
-import type { MemberOperation, ReplicaMove } from '#domain/member/member-change.ts';
+import { formatAbsent, isImpaired } from '#broker/cluster/member/model/format.ts';
+import type { MemberOperation, ReplicaMove } from '#broker/cluster/member/model/member-change.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { count, counted, percent } from '#renderer/ui/figures.ts';
 
 /** The replicas that are being moved between two nodes. */

@@ -1,4 +1,4 @@
-import type { GroupOutcome, MemberPlan } from '#domain/member/member-change.ts';
+import type { GroupOutcome, MemberPlan } from '#broker/cluster/member/model/member-change.ts';
 import type { ChipKind } from '#renderer/ui/Chip.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 

@@ -1,5 +1,5 @@
-import { formatChange, formatResult, lossesOf } from '#domain/member/format.ts';
-import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
+import { formatChange, formatResult, lossesOf } from '#broker/cluster/member/model/format.ts';
+import type { MemberOperation, MemberPlan } from '#broker/cluster/member/model/member-change.ts';
 import { toastRefusal } from '#renderer/actions/index.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { currentPath } from '#renderer/state/route.ts';

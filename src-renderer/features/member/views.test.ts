@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { RaftGroup } from '#domain/lab/raft.ts';
 import type {
   GroupOutcome,
   MemberOperation,
   MemberPlan,
   ReplicaMove,
   ResultGroup,
-} from '#domain/member/member-change.ts';
+} from '#broker/cluster/member/model/member-change.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { journeysOf, verdictOf } from './operation-view.ts';
 import { summarizePlan, worstFirst } from './plan-view.ts';
 

@@ -1,6 +1,6 @@
 import { useState, type RefObject } from 'react';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { parseTime } from '#domain/text/moment.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { parseTime } from '#basics/text/moment.ts';
 import type { StreamFacts } from '#features/message/model/message.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';

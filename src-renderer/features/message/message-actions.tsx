@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { NodeSnapshot } from '#domain/lab/node.ts';
+import type { NodeSnapshot } from '#broker/cluster/lab/model/node.ts';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { ConfigView } from './ConfigView.tsx';

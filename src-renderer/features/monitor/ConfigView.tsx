@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';

@@ -1,4 +1,4 @@
-import type { ClientConnection } from '#domain/lab/node.ts';
+import type { ClientConnection } from '#broker/cluster/lab/model/node.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';

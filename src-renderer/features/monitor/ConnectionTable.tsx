@@ -1,5 +1,5 @@
 import { useMemo, useState, type ReactNode } from 'react';
-import type { ClientConnection } from '#domain/lab/node.ts';
+import type { ClientConnection } from '#broker/cluster/lab/model/node.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
 import { HealthMark } from '#renderer/features/health/index.ts';

@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useEffect, type RefObject } from 'react';
-import type { LogLine } from '#domain/lab/node.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { clockMs } from '#renderer/ui/times.ts';
 import { markMatches } from './log-view.ts';

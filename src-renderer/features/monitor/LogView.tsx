@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo, useRef, useState, type ReactNode } from 'react';
-import type { LogLine } from '#domain/lab/node.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { useFeedItems, type FeedItems } from '#renderer/host/index.ts';
 import { useMoment } from '#renderer/state/moment.ts';
 import { announce } from '#renderer/ui/announcer.ts';

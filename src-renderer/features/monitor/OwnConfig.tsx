@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { completeServerOptions } from '#features/cluster/model/server-config/complete.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

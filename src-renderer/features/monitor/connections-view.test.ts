@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ClientConnection } from '#domain/lab/node.ts';
+import type { ClientConnection } from '#broker/cluster/lab/model/node.ts';
 import {
   formatClient,
   filterConnections,

@@ -1,4 +1,4 @@
-import type { ClientConnection } from '#domain/lab/node.ts';
+import type { ClientConnection } from '#broker/cluster/lab/model/node.ts';
 import { lasting, latency } from '#renderer/ui/times.ts';
 
 export type Column =

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { LogLevel, LogLine } from '#domain/lab/node.ts';
+import type { LogLevel, LogLine } from '#broker/cluster/lab/model/node.ts';
 import { filterLog, logAsText, logFileName, markMatches, mergeLog, type LogFilter } from './log-view.ts';
 
 let seq = 0;

@@ -1,4 +1,4 @@
-import type { LogLevel, LogLine } from '#domain/lab/node.ts';
+import type { LogLevel, LogLine } from '#broker/cluster/lab/model/node.ts';
 
 /** The minimum level of the shown lines. */
 export type LevelFilter = 'all' | 'warnings' | 'errors';

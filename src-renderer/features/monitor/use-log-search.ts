@@ -1,5 +1,5 @@
 import { useDeferredValue, useMemo, useState } from 'react';
-import type { LogLine } from '#domain/lab/node.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { filterLog, type FilteredLog, type LogFilter } from './log-view.ts';
 
 interface LogSearch extends FilteredLog {

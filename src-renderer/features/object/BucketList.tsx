@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { ObjectBucketSummary } from '#features/object/model/object.ts';
 import { ActionButton, useToolsNow } from '#renderer/actions/index.ts';
 import { isReadable, Unreadable } from '#renderer/actions/lab/index.ts';

@@ -1,5 +1,5 @@
 import { useDeferredValue, useEffect, useMemo, useRef, useState, type DragEvent } from 'react';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { useToolsNow } from '#renderer/actions/index.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { GroupPlates } from '#renderer/features/cluster/plates/index.ts';

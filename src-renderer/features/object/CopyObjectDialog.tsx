@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { ObjectEntry } from '#features/object/model/object.ts';
 import { useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { ObjectEntry } from '#features/object/model/object.ts';
 import { PayloadView } from '#renderer/features/message/payload/index.ts';
 import { useHost } from '#renderer/host/index.ts';

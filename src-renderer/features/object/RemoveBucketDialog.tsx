@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { LossesView, undoToast, useLosses } from '#renderer/features/stream/index.ts';
 import { useTopic, type HostClient } from '#renderer/host/index.ts';
 import { redirect } from '#renderer/state/route.ts';

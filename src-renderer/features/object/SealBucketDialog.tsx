@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { toast } from '#renderer/ui/toasts.ts';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { Transfer } from '#features/object/model/object.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';

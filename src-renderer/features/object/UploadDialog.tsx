@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { parseBytes } from '#domain/text/bytes.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
 import type { ObjectEntry } from '#features/object/model/object.ts';
 import { parsePairs } from '#renderer/features/bucket/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

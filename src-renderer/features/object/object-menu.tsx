@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { ObjectEntry } from '#features/object/model/object.ts';
 import { copyCommand } from '#renderer/actions/index.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';

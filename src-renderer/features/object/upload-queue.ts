@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import { isJetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { piecesOf } from '#platform/protocol/upload.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { base64Of } from '#renderer/ui/base64.ts';

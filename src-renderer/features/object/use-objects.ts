@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { ObjectEntry } from '#features/object/model/object.ts';
 import { useHost } from '#renderer/host/index.ts';
 

@@ -1,5 +1,5 @@
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { rateText, type Item } from '#features/design/model/system/drawing.ts';
 import { kindAndName } from '#features/design/model/system/system.ts';
 import type { PlayedConsumer, PlayedService, PlayedStream, PlayStatus } from '#features/play/model/status.ts';

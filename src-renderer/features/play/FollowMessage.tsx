@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { TraceStart } from '#domain/trace/trace.ts';
+import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { TraceDialog } from '#renderer/features/program/index.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

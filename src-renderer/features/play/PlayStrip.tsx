@@ -1,4 +1,4 @@
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { killNode, startNode } from '#renderer/actions/lab/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

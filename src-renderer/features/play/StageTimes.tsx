@@ -1,4 +1,4 @@
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { listed } from '#features/design/model/system/cards.ts';
 import { rateText } from '#features/design/model/system/drawing.ts';
 import { MAX_INSTANCES } from '#features/play/model/status.ts';

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import type { Program } from '#domain/program/program.ts';
+import type { Program } from '#broker/observe/program/model/program.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { finishFirstSteps } from '#renderer/state/first-steps.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';

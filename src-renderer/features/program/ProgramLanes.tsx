@@ -1,7 +1,7 @@
 import type { ComponentProps, ReactNode } from 'react';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { WatchedProgram } from '#domain/program/program.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import { describeDebugged } from '#features/program/model/format-debugged.ts';
 import { describeState } from '#features/program/model/runner.ts';
 import { tellingLines } from '#features/program/model/telling-lines.ts';

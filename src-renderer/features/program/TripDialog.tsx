@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { REFUSAL_LABELS } from '#domain/program/format-trip.ts';
-import { Refusal, Trip, type TripKind } from '#domain/program/trip.ts';
+import { REFUSAL_LABELS } from '#broker/cluster/fault/model/format-trip.ts';
+import { Refusal, Trip, type TripKind } from '#broker/cluster/fault/model/trip.ts';
 import { writeFaultCommand } from '#features/fault/model/fault-command.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { commandHere } from '#renderer/state/command-target.ts';
@@ -14,7 +14,7 @@ import { Field } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { TRIP_LABELS } from './trip-choices.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 const KINDS = Object.entries(TRIP_LABELS).map(([id, { label, of }]) => ({
   id: id as TripKind,

@@ -1,5 +1,5 @@
-import type { WatchedProgram } from '#domain/program/program.ts';
-import { Trip, type TripKind } from '#domain/program/trip.ts';
+import { Trip, type TripKind } from '#broker/cluster/fault/model/trip.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import { defineAction, offer, type Action, type Offer } from '#renderer/actions/index.ts';
 import { faultAction } from '#renderer/features/fault/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

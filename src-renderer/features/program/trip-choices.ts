@@ -1,4 +1,4 @@
-import type { TripKind } from '#domain/program/trip.ts';
+import type { TripKind } from '#broker/cluster/fault/model/trip.ts';
 
 /**
  * The kinds of trip that a user can choose, in menu order. `of` is what a trip affects, and is the heading of its group

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { hasWildcard } from '#domain/subject/subject.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
 import { choicesAsWritten, type SchemaField } from '#features/message/model/payload-schema.ts';
 import { differences } from '#features/project/model/request/differences.ts';
 import { jsonOr, textOf, type Json } from '#features/project/model/request/json-value.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { formatJson } from '#domain/text/json-text.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { MOCK_HEADER, whoAnswered } from '#features/project/model/mock/who-answered.ts';
 import { whyOtherRun, type PresentRequest } from '#features/project/model/request/other-run.ts';
 import {

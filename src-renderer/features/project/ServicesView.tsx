@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { formatMean, formatSum, unreportedBy, unreportedOf } from '#domain/text/unreported.ts';
+import { formatMean, formatSum, unreportedBy, unreportedOf } from '#basics/text/unreported.ts';
 import {
   endpointKey,
   totalsOf,

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { idOf } from '#features/config/model/asset-change.ts';
 import { recreateSteps } from '#features/project/model/recreate-steps.ts';
 import { isUndoable, sourceOf, titleOf, type ProjectChange, type SetUp } from '#features/project/model/set-up.ts';

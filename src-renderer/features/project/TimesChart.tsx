@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3-scale';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { EndpointPoint } from '#features/project/model/micro/service.ts';
 import { linePath } from '#renderer/ui/chart-lines.ts';
 import { counted } from '#renderer/ui/figures.ts';

@@ -1,4 +1,4 @@
-import { formatMean, formatSum, lacksEndpoints, unreportedOf } from '#domain/text/unreported.ts';
+import { formatMean, formatSum, lacksEndpoints, unreportedOf } from '#basics/text/unreported.ts';
 import { spentMsOf } from '#features/project/model/micro/between-polls.ts';
 import { totalsOf, type ServiceView } from '#features/project/model/micro/service.ts';
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { METRICS_PORT, MetricsAddress, metricsUrl, scrapeConfig } from '#features/metrics/model/address.ts';
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

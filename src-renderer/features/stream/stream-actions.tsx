@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

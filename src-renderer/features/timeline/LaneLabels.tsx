@@ -1,4 +1,4 @@
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
 import { useMoment } from '#renderer/state/moment.ts';
 import { Icon, type IconName } from '#renderer/ui/Icon.tsx';
 import { FoldButton } from './FoldButton.tsx';

@@ -1,4 +1,4 @@
-import { operationOfEvent, NODE_OPERATIONS } from '#domain/lab/node-operations.ts';
+import { operationOfEvent, NODE_OPERATIONS } from '#broker/cluster/lab/model/node-operations.ts';
 import type { EventKind } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { endOf } from './plot.ts';

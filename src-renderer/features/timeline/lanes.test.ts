@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { layoutActions } from './action-lane.ts';
 import { layoutAdvisories } from './advisory-lane.ts';

@@ -1,4 +1,4 @@
-import { operationOfEvent } from '#domain/lab/node-operations.ts';
+import { operationOfEvent } from '#broker/cluster/lab/model/node-operations.ts';
 import type { EventKind } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import { layoutPlot } from './layout-plot.ts';
 import { hitAt, LANES } from './plot-hits.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import { momentAfter, neighbour, shownEvent } from './step-events.ts';
 
 const events = [

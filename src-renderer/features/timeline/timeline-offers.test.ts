@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import { recentEvents } from './timeline-offers.ts';
 
 const advisory = sampleEvent({ id: 1, at: 10 });

@@ -1,5 +1,5 @@
-import type { ErrorData } from '#domain/errors.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import { STOPS_NODE } from '#features/trial/model/node-stops.ts';
 import { confirmStop } from '#renderer/actions/index.ts';
 import { useCall, useHost, useTopic } from '#renderer/host/index.ts';

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { indexOf } from '../evidence.ts';
 import { holds, notAsked, Offenders, unknown, type Invariant } from '../invariant.ts';
 import { ackOf } from './acked-stored.ts';

@@ -1,4 +1,4 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { Replica } from '../../history/history.ts';
 import { indexOf, type Evidence } from '../evidence.ts';
 import { holds, notAsked, Offenders, unknown, type Invariant } from '../invariant.ts';

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { holds, Offenders, type Invariant } from '../invariant.ts';
 
 export const faultsProved: Invariant = {

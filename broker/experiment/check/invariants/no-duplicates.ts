@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { NO_ID } from '../../history/operations.ts';
 import type { Stored } from '../../history/stored.ts';
 import type { Evidence } from '../evidence.ts';

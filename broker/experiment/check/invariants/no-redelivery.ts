@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { ACK_CONFIRMED, type Deliveries } from '../../history/deliveries.ts';
 import { holds, notAsked, Offenders, type Invariant } from '../invariant.ts';
 

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { holds, unknown, type Invariant } from '../invariant.ts';
 
 export const readBack: Invariant = {

@@ -1,4 +1,4 @@
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { FaultRecord } from '../../history/history.ts';
 import type { Evidence } from '../evidence.ts';
 import { holds, notAsked, Offenders, unknown, type Invariant } from '../invariant.ts';

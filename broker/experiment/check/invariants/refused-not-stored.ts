@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { REFUSED } from '../../history/outcome.ts';
 import { holds, notAsked, Offenders, unknown, type Invariant } from '../invariant.ts';
 

@@ -1,4 +1,4 @@
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { holds, notAsked, unknown, type Invariant } from '../invariant.ts';
 
 export const wholeAgain: Invariant = {

@@ -1,5 +1,5 @@
-import type { Band, Mark, Sample } from '#domain/experiment/experiment.ts';
-import { html, Markup } from '../../../page/index.ts';
+import { html, Markup } from '#basics/page/index.ts';
+import type { Band, Mark, Sample } from '../../model/experiment.ts';
 import { placeLabels, type LabelPosition } from './label-layout.ts';
 
 /**

@@ -1,8 +1,8 @@
-import type { InvariantResult } from '#domain/experiment/experiment-verdict.ts';
-import type { ExperimentRun, GapStory, StepStatus } from '#domain/experiment/experiment.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { html, htmlPage, type Markup } from '../../../page/index.ts';
+import { html, htmlPage, type Markup } from '#basics/page/index.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { InvariantResult } from '../../model/experiment-verdict.ts';
+import type { ExperimentRun, GapStory, StepStatus } from '../../model/experiment.ts';
 import type { ReportFile } from '../report-file.ts';
 import { drawChart, latencyGrid, rateGrid } from './chart.ts';
 

@@ -1,21 +1,21 @@
 import { fstatSync } from 'node:fs';
 import { Option, type Command } from 'commander';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { parseDuration, toMillis } from '#basics/text/duration.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { parseTime } from '#basics/text/moment.ts';
+import { Access, Encryption, LAB_ACCOUNT, LoginMode, type AccessUser } from '#broker/cluster/access/model/access.ts';
 import { readSecret } from '#cli/ask-secret.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmDeletion, confirmOption } from '#cli/confirm-loss.ts';
 import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { Access, Encryption, LAB_ACCOUNT, LoginMode, type AccessUser } from '#domain/access/access.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { parseDuration, toMillis } from '#domain/text/duration.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { parseTime } from '#domain/text/moment.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { accessError } from '../model/errors.ts';
 import { addCalloutCommand } from './callout.ts';
 import { accessLines, answerLines } from './format.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 interface UserOptions {
   account?: string;

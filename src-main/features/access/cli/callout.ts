@@ -1,16 +1,16 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import { Access } from '#broker/cluster/access/model/access.ts';
+import { Callout } from '#broker/cluster/access/model/callout.ts';
 import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { OutputFile } from '#cli/output-file.ts';
-import { Access } from '#domain/access/access.ts';
-import { Callout } from '#domain/access/callout.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
 import { calloutSample, SAMPLE_FILE } from '../model/callout-sample.ts';
 import {
   calloutFacts,

@@ -1,6 +1,6 @@
+import { LAB_ACCOUNT, LAB_USER, type AccessState, type AccessUser } from '#broker/cluster/access/model/access.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
-import { LAB_ACCOUNT, LAB_USER, type AccessState, type AccessUser } from '#domain/access/access.ts';
 import type { AccessAnswer } from '../model/may.ts';
 
 const MODES = {

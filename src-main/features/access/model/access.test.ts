@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Access } from '#domain/access/access.ts';
-import { keptAccess, OPEN_ACCESS, shownAccess } from '#domain/access/lab-access.ts';
+import { Access } from '#broker/cluster/access/model/access.ts';
+import { keptAccess, OPEN_ACCESS, shownAccess } from '#broker/cluster/access/model/lab-access.ts';
 import { checkAccess } from './check-access.ts';
 import { lacksForPrograms, rulesFor } from './may.ts';
 

@@ -1,4 +1,4 @@
-import { LAB_ACCOUNT } from '#domain/access/access.ts';
+import { LAB_ACCOUNT } from '#broker/cluster/access/model/access.ts';
 import type { CalloutHelp } from './callout.ts';
 
 /** The default file name of the sample auth callout service. */

@@ -1,6 +1,6 @@
-import { LAB_ACCOUNT, LAB_USER, type Access } from '#domain/access/access.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { checkTransform } from '#domain/subject/transform/transform.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { checkTransform } from '#basics/subject/transform/transform.ts';
+import { LAB_ACCOUNT, LAB_USER, type Access } from '#broker/cluster/access/model/access.ts';
 
 const ACCOUNT_NAME = /^[\w-]{1,64}$/;
 const USER_NAME = /^[^\p{Cc}]{1,64}$/u;

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'login-unknown': (d: { user: string }) => ({
@@ -22,7 +22,7 @@ const catalogue = {
 /** Creates an error about logins of the lab. */
 export const accessError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     access: typeof catalogue;
   }

@@ -1,5 +1,5 @@
-import type { Access, AccessUser } from '#domain/access/access.ts';
-import { loginOf, type LabAccess } from '#domain/access/lab-access.ts';
+import type { Access, AccessUser } from '#broker/cluster/access/model/access.ts';
+import { loginOf, type LabAccess } from '#broker/cluster/access/model/lab-access.ts';
 
 /** Marks the users that have a password of their own, so that it can follow them through an edit of their names. */
 export function withPasswordMarks(access: Access, stored: LabAccess): Access {

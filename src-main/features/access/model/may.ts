@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { PlannedRole } from '#domain/access/roles.ts';
-import { mayPublish, maySubscribe, type Decision } from '#domain/subject/permission.ts';
-import { hasWildcard } from '#domain/subject/subject.ts';
+import { mayPublish, maySubscribe, type Decision } from '#basics/subject/permission.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 
 const Verdict = z.object({
   allowed: z.boolean(),

@@ -1,5 +1,5 @@
-import type { Access } from '#domain/access/access.ts';
-import { formatCallout } from '#domain/access/callout.ts';
+import type { Access } from '#broker/cluster/access/model/access.ts';
+import { formatCallout } from '#broker/cluster/access/model/callout.ts';
 
 type Logins = Pick<Access, 'mode' | 'encryption' | 'callout'>;
 

@@ -1,14 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
-import {
-  ACCESS_FOLDER,
-  certificatesEnd,
-  issueCertificates,
-  loginFile,
-  makeAuthority,
-  userLogin,
-} from '#broker/config/index.ts';
-import { LAB_ACCOUNT, LAB_USER, type Access, type AccessState } from '#domain/access/access.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { LAB_ACCOUNT, LAB_USER, type Access, type AccessState } from '#broker/cluster/access/model/access.ts';
 import {
   accountsOf,
   keptAccess,
@@ -17,10 +11,16 @@ import {
   shownAccess,
   type AccountExtras,
   type LabAccess,
-} from '#domain/access/lab-access.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
+} from '#broker/cluster/access/model/lab-access.ts';
+import {
+  ACCESS_FOLDER,
+  certificatesEnd,
+  issueCertificates,
+  loginFile,
+  makeAuthority,
+  userLogin,
+} from '#broker/cluster/config/index.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';

@@ -1,13 +1,13 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
-import { issueCertificates, makeAuthority } from '#broker/config/index.ts';
+import { Access, type AccessUser } from '#broker/cluster/access/model/access.ts';
+import { OPEN_ACCESS } from '#broker/cluster/access/model/lab-access.ts';
+import { issueCertificates, makeAuthority } from '#broker/cluster/config/index.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { hasPython } from '#broker/testing/has-python.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
-import { Access, type AccessUser } from '#domain/access/access.ts';
-import { OPEN_ACCESS } from '#domain/access/lab-access.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { PROGRAM_LANGUAGES, runGeneratedPrograms, runShownProgram } from './testing/shown-program.ts';

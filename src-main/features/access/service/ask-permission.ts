@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { RawClient, type Login } from '#broker/login/index.ts';
-import { hasWildcard } from '#domain/subject/subject.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
+import { RawClient, type Login } from '#broker/cluster/login/index.ts';
 import type { AccessAnswer } from '../model/may.ts';
 
 const ANSWER_MS = 3_000;

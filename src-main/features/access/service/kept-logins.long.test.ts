@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { credsAuthenticator } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
 import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
 import { runShownProgram } from './testing/shown-program.ts';
 
 test('no login is lost by a restart, a lab state, or another number of nodes', async () => {

@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
 import { until } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
 import { makeStream } from '#features/lab-state/service/testing/lab-content.ts';
 
 test('experiments, proofs of faults and faulty clients log in with an operator and mutual TLS', async () => {

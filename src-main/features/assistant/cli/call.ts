@@ -1,6 +1,6 @@
 import type { CallToolResult, McpServer, ServerContext } from '@modelcontextprotocol/server';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { pollLab, withOwnedWork, type Lab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { shortened } from '../model/answer.ts';
 import { consentTo, type Request } from './consent.ts';

@@ -1,6 +1,13 @@
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { formatChange, formatMembers, formatOutcome, isImpaired, losesData, lossesOf } from '#domain/member/format.ts';
-import { MemberChange } from '#domain/member/member-change.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import {
+  formatChange,
+  formatMembers,
+  formatOutcome,
+  isImpaired,
+  losesData,
+  lossesOf,
+} from '#broker/cluster/member/model/format.ts';
+import { MemberChange } from '#broker/cluster/member/model/member-change.ts';
 import { nodeOf } from '#features/cluster/cli/node-of.ts';
 import type { Call } from './call.ts';
 import { badInput } from './tool.ts';

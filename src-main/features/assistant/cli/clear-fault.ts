@@ -1,6 +1,6 @@
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { Injection } from '#domain/lab/fault.ts';
 
 /** Clears a fault, and records on the timeline who cleared it. */
 export async function clearFault({ host }: Lab, { id, title }: Injection): Promise<void> {

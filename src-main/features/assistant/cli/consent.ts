@@ -7,8 +7,8 @@ import {
   type McpServer,
   type ServerContext,
 } from '@modelcontextprotocol/server';
-import { commandError } from '#domain/command-errors.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
 import type { ConsentKind } from '../model/consent-kind.ts';
 
 /** A request for the user's consent. */

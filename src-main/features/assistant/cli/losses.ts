@@ -1,5 +1,5 @@
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { valueOf } from '#cli/lab.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { filterOf } from '#features/message/model/message-template.ts';
 import type { Entry } from '#features/stream/model/arrivals.ts';
 import type { Call } from './call.ts';

@@ -3,9 +3,9 @@ import { existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
-import type { Injection } from '#domain/lab/fault.ts';
 import { assistantOf } from './testing/assistant.ts';
 
 const PROGRAMS = join(import.meta.dirname, '../../../../docs/examples/programs');

@@ -1,7 +1,7 @@
-import { pollUntil } from '#broker/wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { valueOf } from '#cli/lab.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import type { Call } from './call.ts';
 
 /** How long a stream may take to store messages for which the publisher has not awaited an ack. */

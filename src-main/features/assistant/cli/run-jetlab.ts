@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import type { Socket } from 'node:net';
 import { createInterface } from 'node:readline';
 import { text as textOf } from 'node:stream/consumers';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { CANCEL_BY_INPUT } from '#platform/workspace/cancel-by-input.ts';
 
 interface RunOptions {

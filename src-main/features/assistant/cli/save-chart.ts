@@ -1,7 +1,7 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { unwritable, writeWhole } from '#broker/files/index.ts';
+import { unwritable, writeWhole } from '#basics/node/files/index.ts';
 import type { Call } from './call.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { McpServer, type CallToolResult, type ServerContext } from '@modelcontextprotocol/server';
 import { z } from 'zod';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { version } from '#core/version.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { helpOn } from '#features/codegen/model/shown-command.ts';
 import { fitted } from '../model/answer.ts';
 import { instructionsWithout, PROMPTS } from '../model/prompts.ts';

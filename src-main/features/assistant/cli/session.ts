@@ -1,7 +1,7 @@
+import { isJetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import type { Cli } from '#cli/cli.ts';
 import { withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
-import { isJetlabError, type ErrorData } from '#domain/errors.ts';
-import type { Injection } from '#domain/lab/fault.ts';
 import type { InputOf } from '#features/contracts.ts';
 import type { ConsentKind } from '../model/consent-kind.ts';
 import { clearOwn } from './clear-fault.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { commandError } from '#domain/command-errors.ts';
-import type { JetlabError } from '#domain/errors.ts';
-import { parseDuration, toMillis } from '#domain/text/duration.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { parseDuration, toMillis } from '#basics/text/duration.ts';
 import type { Call } from './call.ts';
 
 /** An MCP tool. Its name, description and input are all that the assistant knows of it. */

@@ -1,4 +1,4 @@
-import { isJetlabError, type ErrorCode } from '#domain/errors.ts';
+import { isJetlabError, type ErrorCode } from '#basics/errors/errors.ts';
 
 /**
  * Resolves with `null` if the promise rejects with this error code, such as that of a missing stream. Other errors pass

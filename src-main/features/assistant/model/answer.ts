@@ -1,5 +1,5 @@
-import { formatCount } from '#domain/text/count.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
 
 /** The maximum length of a tool's result in characters, about 5,000 model tokens. */
 export const ANSWER_CHARS = 20_000;

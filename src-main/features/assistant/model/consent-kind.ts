@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 
 /**
  * The kinds of action that an assistant may take only with the user's consent. `jetlab mcp --allow` gives that consent

@@ -1,6 +1,6 @@
-import type { LoadStatus } from '#domain/lab/load.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { svgText } from '#domain/text/svg-text.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { svgText } from '#basics/text/svg-text.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
 
 type Run = Pick<Exclude<LoadStatus, { at: 'idle' }>, 'history' | 'gaps'>;
 

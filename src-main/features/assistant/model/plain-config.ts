@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { ConfigField } from '#domain/config/config-field.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { ConfigField } from '#basics/nats/config-field.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { nanosFromWire, parseDuration, writeDuration } from '#basics/text/duration.ts';
 import { isSameValue } from '#features/config/model/config-diff.ts';
 
 /*

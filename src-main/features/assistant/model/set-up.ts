@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 
 /** How to register `jetlab mcp` in one MCP client, such as an editor. */
 interface SetUp {

@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
 import { diffStreamConfig, lossOf } from '#features/config/model/stream/diff.ts';
 import { streamFields } from '#features/config/model/stream/fields/all.ts';

@@ -1,5 +1,5 @@
-import type { AccountLimits } from '#domain/limits/account-limits.ts';
-import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema.ts';
+import type { StreamConfig, StreamFieldName } from '#basics/nats/stream-config/schema.ts';
+import type { AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 
 /**
  * Describes one kind of bucket: a key-value bucket or an object store. Each bucket option maps to fields of the

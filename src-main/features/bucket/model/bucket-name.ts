@@ -1,4 +1,4 @@
-import { plainName } from '#domain/text/plain-name.ts';
+import { plainName } from '#basics/text/plain-name.ts';
 
 /** Names that all clients accept (ADR-8, ADR-20). */
 export const BUCKET_NAME = /^[-\w]+$/;

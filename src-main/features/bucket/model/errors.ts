@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'revision-conflict': (d: { request: string; expected: number; actual: number | null; serverCode: number }) => ({
@@ -14,7 +14,7 @@ const catalogue = {
 /** Creates an error that applies to both key-value buckets and object stores. */
 export const bucketError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     bucket: typeof catalogue;
   }

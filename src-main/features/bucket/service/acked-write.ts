@@ -1,7 +1,7 @@
 import { headers as newHeaders, type MsgHdrs } from '@nats-io/nats-core';
-import { isServerError, translateClientError } from '#domain/client-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { translateServerError, type RequestContext } from '#domain/server-errors.ts';
+import { isServerError, translateClientError } from '#basics/errors/client-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { translateServerError, type RequestContext } from '#basics/errors/server-errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { bucketError } from '../model/errors.ts';
 

@@ -1,5 +1,5 @@
-import type { StreamDetail } from '#broker/monitor/index.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { StreamDetail } from '#broker/cluster/monitor/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { bestOf, holdings, type NodeAnswer } from '#features/target/service/node-answers.ts';
 import { detailsOf } from '#features/target/service/remote-poller.ts';
 

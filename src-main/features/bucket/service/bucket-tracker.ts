@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { waitUntil } from '#broker/wait/index.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { withStranded } from '#features/target/service/stranded.ts';
 import type { Target } from '#features/target/service/target.ts';

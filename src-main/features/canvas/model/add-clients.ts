@@ -1,5 +1,5 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { consumerFilters, streamSubjects, type Design, type PlannedSubject } from '#features/design/model/document.ts';
 import { addSubjects } from '#features/design/model/edit/items.ts';
 import { withService } from '#features/design/model/edit/service-uses.ts';

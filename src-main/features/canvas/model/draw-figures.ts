@@ -1,5 +1,5 @@
-import { formatCount } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import {
   rateText,

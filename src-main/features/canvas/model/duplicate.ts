@@ -1,4 +1,4 @@
-import { tokenOf } from '#domain/subject/tokens.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
 import {
   consumerFilters,
   subscriberName,

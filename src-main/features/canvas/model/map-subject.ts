@@ -1,6 +1,6 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { tokensOf } from '#domain/subject/tokens.ts';
-import { describeTransformProblem, parseTransform } from '#domain/subject/transform/transform.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
+import { describeTransformProblem, parseTransform } from '#basics/subject/transform/transform.ts';
 import { boxesOf } from '#features/design/model/gesture/boxes.ts';
 import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
 import { only, refuse, serverRefuses } from '#features/design/model/gesture/outcome.ts';

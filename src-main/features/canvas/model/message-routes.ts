@@ -1,6 +1,6 @@
-import type { PlannedMapping } from '#domain/access/roles.ts';
-import { isSubset, subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
-import { applyTransform, parseTransform, transformImage, type Transform } from '#domain/subject/transform/transform.ts';
+import { isSubset, subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
+import { applyTransform, parseTransform, transformImage, type Transform } from '#basics/subject/transform/transform.ts';
+import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import { streamSubjects, type PlannedStream } from '#features/design/model/document.ts';
 import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { originsOf } from '#features/design/model/system/routes.ts';

@@ -1,6 +1,6 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { tokenOf } from '#domain/subject/tokens.ts';
-import { applyTransform, parseTransform } from '#domain/subject/transform/transform.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
+import { applyTransform, parseTransform } from '#basics/subject/transform/transform.ts';
 import { consumerFilters, consumerName, type Design, type Placeholder } from '#features/design/model/document.ts';
 import type { RenamedToken } from '#features/design/model/edit/rename-subjects.ts';
 import { rewriteSubjectFields } from '#features/design/model/edit/subject-fields.ts';

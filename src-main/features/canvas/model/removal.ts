@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { narrowPatterns } from '#features/design/model/advice/stream-patterns.ts';
 import { consumerFilters, subscriberName, type Design, type PlannedStream } from '#features/design/model/document.ts';
 import { removeItem, withPatch } from '#features/design/model/edit/items.ts';

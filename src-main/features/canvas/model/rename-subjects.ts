@@ -1,6 +1,6 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { halfWildcard, isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { tokenOf } from '#domain/subject/tokens.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { halfWildcard, isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
 import { consumerFilters, type Design } from '#features/design/model/document.ts';
 import { addPlaceholder } from '#features/design/model/edit/branches.ts';
 import { followRename } from '#features/design/model/edit/follow.ts';

@@ -1,5 +1,5 @@
-import { commandError } from '#domain/command-errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { systemOf } from '#features/design/model/system/system.ts';

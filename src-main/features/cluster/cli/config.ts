@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { fileTooLarge, type FileLimit } from '#basics/text/file-limit.ts';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { fileTooLarge, type FileLimit } from '#domain/text/file-limit.ts';
 import { nodeOf } from './node-of.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { connectControl } from '#platform/control/connect-control.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';

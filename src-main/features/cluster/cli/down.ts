@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
-import { pollUntil } from '#broker/wait/index.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmDeletion } from '#cli/confirm-loss.ts';
 import { valueOf, withAnyLab } from '#cli/lab.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { labError } from '#domain/lab/errors.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';
 import { pidOf } from './format-node.ts';

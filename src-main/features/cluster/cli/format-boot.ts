@@ -1,7 +1,7 @@
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { BootStep, BootStepId } from '#broker/cluster/lab/model/lab.ts';
 import type { Style } from '#cli/format/style.ts';
-import type { BootStep, BootStepId } from '#domain/lab/lab.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 
 const NAMES: Record<BootStepId, string> = {
   'server-program': 'server program',

@@ -1,8 +1,8 @@
+import { UNKNOWN } from '#basics/text/bytes.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
-import { UNKNOWN } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 
 /** The name of a group on the command line: the reverse of `groupId`. */
 export function groupName(group: Pick<RaftGroup, 'kind' | 'stream' | 'consumer'>): string {

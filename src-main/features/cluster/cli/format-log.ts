@@ -1,6 +1,6 @@
+import { formatClockMs } from '#basics/text/elapsed.ts';
+import type { LogLevel, LogLine } from '#broker/cluster/lab/model/node.ts';
 import type { Style } from '#cli/format/style.ts';
-import type { LogLevel, LogLine } from '#domain/lab/node.ts';
-import { formatClockMs } from '#domain/text/elapsed.ts';
 
 export const LEVELS: readonly LogLevel[] = ['TRC', 'DBG', 'INF', 'WRN', 'ERR', 'FTL'];
 

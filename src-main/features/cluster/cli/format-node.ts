@@ -1,5 +1,5 @@
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import type { Style } from '#cli/format/style.ts';
-import type { NodeState } from '#domain/lab/node.ts';
 
 /** The state of a node as one word, with a colour. */
 export function describeState(state: NodeState, style: Style): string {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { sampleGroup } from '#broker/cluster/lab/model/testing/samples.ts';
 import { PLAIN } from '#cli/format/style.ts';
-import { sampleGroup } from '#domain/lab/testing/samples.ts';
 import { connectionError } from '#features/connection/model/errors.ts';
 import type { TargetServers } from '#features/target/model/servers.ts';
 import { remoteStatusLines } from './format-remote-status.ts';

@@ -1,8 +1,8 @@
+import { formatBytes, UNKNOWN } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { META_GROUP } from '#broker/cluster/raft/model/raft-view.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
-import { META_GROUP } from '#domain/lab/raft-view.ts';
-import { formatBytes, UNKNOWN } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
 import type { TargetServers } from '#features/target/model/servers.ts';
 
 /**

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import type { BootStep } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeSnapshot, NodeState } from '#broker/cluster/lab/model/node.ts';
+import { sampleGroup, sampleLab, sampleNode } from '#broker/cluster/lab/model/testing/samples.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { PLAIN } from '#cli/format/style.ts';
-import type { BootStep } from '#domain/lab/lab.ts';
-import type { NodeSnapshot, NodeState } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { sampleGroup, sampleLab, sampleNode } from '#domain/lab/testing/samples.ts';
 import { literalSubjectOf, streamLines } from '#features/stream/cli/format.ts';
 import { groupId } from '#features/target/cli/group-id.ts';
 import { BootReport, runningLine, stepLine } from './format-boot.ts';

@@ -1,10 +1,10 @@
+import { formatBytes, UNKNOWN } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import type { LabPhase, LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeSnapshot } from '#broker/cluster/lab/model/node.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
-import type { LabPhase, LabSnapshot } from '#domain/lab/lab.ts';
-import type { NodeSnapshot } from '#domain/lab/node.ts';
-import { formatBytes, UNKNOWN } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
 import { pidOf, stateNote, describeState } from './format-node.ts';
 
 const PHASES: Record<LabPhase, string> = {

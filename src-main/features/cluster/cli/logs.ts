@@ -1,10 +1,10 @@
 import { Option, type Command } from 'commander';
+import type { LogLevel, LogLine } from '#broker/cluster/lab/model/node.ts';
 import { explainArguments, integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { follow } from '#cli/follow.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import type { Lab } from '#cli/lab.ts';
-import type { LogLevel, LogLine } from '#domain/lab/node.ts';
 import { isAtLeast, LEVELS, logLine } from './format-log.ts';
 import { NODE_HELP, nodeOf } from './node-of.ts';
 

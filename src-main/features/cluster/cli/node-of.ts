@@ -1,6 +1,6 @@
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import { labError } from '#domain/lab/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
 import { readAim } from '../model/read-aim.ts';
 
 /** Explains what a command accepts as a node. */

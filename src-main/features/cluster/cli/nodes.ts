@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { NODE_OPERATIONS } from '#broker/cluster/lab/model/node-operations.ts';
+import type { WipePreview } from '#broker/cluster/lab/model/node.ts';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { NODE_OPERATIONS } from '#domain/lab/node-operations.ts';
-import type { WipePreview } from '#domain/lab/node.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { describeState } from './format-node.ts';
 import { NODE_HELP, nodeOf } from './node-of.ts';
 

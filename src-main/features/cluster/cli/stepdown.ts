@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import { groupId } from '#features/target/cli/group-id.ts';
 import { nodeOf } from './node-of.ts';
 

@@ -1,7 +1,7 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { integer } from '#cli/arguments.ts';
 import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import { findProject } from '#platform/workspace/project-folder.ts';
 import type { UpOptions } from './up/up-options.ts';
 
@@ -89,7 +89,7 @@ async function upProject(cli: Cli, options: UpOptions): Promise<void> {
     // Another `jetlab up` or a window has started a host first. Wait for that host, which responds only a moment after
     // it has locked the workspace.
     if (!isJetlabError(error, 'lab-already-running')) throw error;
-    const { pollUntil } = await import('#broker/wait/index.ts');
+    const { pollUntil } = await import('#basics/node/wait/index.ts');
     if (!(await pollUntil(() => upRunning(cli, options), Boolean, { timeoutMs: HOST_MS, everyMs: 100 }))) throw error;
   }
 }

@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
+import { ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { withLab } from '#cli/lab.ts';
-import { ServerVersion } from '#domain/lab/server-version.ts';
 import { NODE_HELP, nodeOf } from './node-of.ts';
 
 export function useCommand(use: Command, cli: () => Cli): void {

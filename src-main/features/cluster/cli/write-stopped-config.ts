@@ -1,7 +1,7 @@
-import { checkAdditions } from '#broker/config/index.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { checkAdditions } from '#broker/cluster/config/index.ts';
 import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import { invalidLines } from '../model/invalid-lines.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { LabSnapshot, LabSummary, Persistence } from '#domain/lab/lab.ts';
-import { NodeName } from '#domain/lab/node.ts';
-import { ServerVersion } from '#domain/lab/server-version.ts';
+import { LabSnapshot, LabSummary, Persistence } from '#broker/cluster/lab/model/lab.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { ACCEPTS_LOSS, Stops } from '../model/memory-loss.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { LONGEST_BOUND_MS } from '#domain/lab/fault-bound.ts';
-import { ClientConnection, LogLine, NodeHistory, NodeName, WipePreview } from '#domain/lab/node.ts';
+import { LONGEST_BOUND_MS } from '#broker/cluster/fault/model/fault-bound.ts';
+import { ClientConnection, LogLine, NodeHistory, NodeName, WipePreview } from '#broker/cluster/lab/model/node.ts';
 import { command, feed, topic } from '#platform/protocol/contract.ts';
 
 const oneNode = z.object({ node: NodeName });

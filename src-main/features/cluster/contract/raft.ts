@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
-import { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { RaftGroup, RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 export const raft = {

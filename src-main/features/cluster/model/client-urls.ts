@@ -1,5 +1,5 @@
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 
 /**
  * Returns the URLs at which applications connect to a site, sorted by port. The URLs must stay valid when members

@@ -1,5 +1,5 @@
-import type { Persistence } from '#domain/lab/lab.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
+import type { Persistence } from '#broker/cluster/lab/model/lab.ts';
 
 const MAX_NAMED = 20;
 

@@ -1,6 +1,6 @@
-import { defineErrors } from '#domain/errors.ts';
-import { formatFew } from '#domain/text/count.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 
 const catalogue = {
   'server-version-unsafe': (d: { version: string; since: string; things: string[] }) => ({
@@ -32,7 +32,7 @@ const catalogue = {
 /** Creates an error about the lab's servers and stores. */
 export const clusterError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     cluster: typeof catalogue;
   }

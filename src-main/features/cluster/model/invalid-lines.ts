@@ -1,4 +1,4 @@
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 
 /** The error for a mistake in the lines that the user adds to the configuration of the servers. */
 export function invalidLines({ line, reason }: { line: number | null; reason: string }) {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { snapshotsMemory } from '#features/stream/model/snapshots-memory.ts';
 import { formatStreamCounts } from '#features/stream/model/stream-counts.ts';
 

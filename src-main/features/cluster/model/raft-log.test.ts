@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { deriveRaftGroups, NO_RAFT_MEMORY } from '#domain/lab/raft-groups.ts';
-import type { NodeView } from '#domain/lab/raft-view.ts';
-import type { RaftLog, RaftPeerLog } from '#domain/lab/raft.ts';
+import { deriveRaftGroups, NO_RAFT_MEMORY } from '#broker/cluster/raft/model/raft-groups.ts';
+import type { NodeView } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftLog, RaftPeerLog } from '#broker/cluster/raft/model/raft.ts';
 import { raftLogOf } from './raft-log.ts';
 
 /**

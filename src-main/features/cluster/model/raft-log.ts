@@ -1,8 +1,8 @@
-import { isNodeName } from '#domain/lab/node-name.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { groupReportsOf, type NodeView, type RaftStateView } from '#domain/lab/raft-view.ts';
-import type { RaftGroup, RaftLog, RaftPeer, RaftPeerLog } from '#domain/lab/raft.ts';
-import { goDurationMs } from '#domain/text/go-duration.ts';
+import { goDurationMs } from '#basics/text/go-duration.ts';
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { groupReportsOf, type NodeView, type RaftStateView } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup, RaftLog, RaftPeer, RaftPeerLog } from '#broker/cluster/raft/model/raft.ts';
 
 /**
  * Builds the view of a group's Raft logs: each peer's log from its own `/raftz`, and what the leader reports about each

@@ -1,4 +1,4 @@
-import type { NodeAim } from '#domain/lab/fault.ts';
+import type { NodeAim } from '#broker/cluster/fault/model/fault.ts';
 
 /**
  * Parses a node argument: `n2`, `leader:ORDERS`, `follower:ORDERS`, `meta-leader`, or `client` for the node that

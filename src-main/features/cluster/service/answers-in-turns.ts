@@ -1,4 +1,4 @@
-import type { MonitorSource } from '#broker/monitor/index.ts';
+import type { MonitorSource } from '#broker/cluster/monitor/index.ts';
 import { nextTurn } from '#platform/rpc/turns.ts';
 
 /** A shorter response is parsed in about a millisecond. */

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { exchangeStats } from '#broker/cluster/exchange-stats.ts';
+import { apiSubjects } from '#basics/nats/api-subjects.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import { exchangeStats } from '#broker/cluster/lab/exchange-stats.ts';
 import { portsIn, type Cluster } from '#broker/index.ts';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { compareVersions } from '#domain/config/config-field.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**

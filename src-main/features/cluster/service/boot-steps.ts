@@ -1,4 +1,4 @@
-import type { BootStep, BootStepId, ServerProgram } from '#domain/lab/lab.ts';
+import type { BootStep, BootStepId, ServerProgram } from '#broker/cluster/lab/model/lab.ts';
 
 const ORDER: readonly BootStepId[] = ['server-program', 'processes', 'routes', 'meta-leader', 'jetstream'];
 

@@ -1,8 +1,8 @@
-import { accountName } from '#broker/config/index.ts';
-import { LOAD_CLIENT_NAME } from '#broker/load/index.ts';
-import type { Connz } from '#broker/monitor/index.ts';
-import { STAND_IN_NAME } from '#domain/access/play-account.ts';
-import type { ClientConnection, NodeName } from '#domain/lab/node.ts';
+import { STAND_IN_NAME } from '#broker/cluster/access/model/play-account.ts';
+import { accountName } from '#broker/cluster/config/index.ts';
+import type { ClientConnection, NodeName } from '#broker/cluster/lab/model/node.ts';
+import { LOAD_CLIENT_NAME } from '#broker/cluster/load/index.ts';
+import type { Connz } from '#broker/cluster/monitor/index.ts';
 import type { ValueSource } from '#platform/rpc/serve.ts';
 import type { LabService } from './lab-service.ts';
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { NodeName, NodeState } from '#domain/lab/node.ts';
+import type { NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { describeCrashLosses, type VolatileReplica } from '../model/crash-losses.ts';
 import type { LabRun } from './lab-run.ts';

@@ -1,4 +1,4 @@
-import { isDatabaseDamage, isDiskFull } from '#domain/workspace-errors.ts';
+import { isDatabaseDamage, isDiskFull } from '#basics/errors/workspace-errors.ts';
 import { hasNoSpace } from '#platform/workspace/disk-space.ts';
 import type { Workspace } from '#platform/workspace/workspace.ts';
 import type { LabStatus } from './lab-status.ts';

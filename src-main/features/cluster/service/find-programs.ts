@@ -1,6 +1,6 @@
-import { resolveServerProgram, type ProvisionContext } from '#broker/provision/index.ts';
-import type { BootStep, ServerProgram } from '#domain/lab/lab.ts';
-import type { ServerVersion } from '#domain/lab/server-version.ts';
+import type { BootStep, ServerProgram } from '#broker/cluster/lab/model/lab.ts';
+import { resolveServerProgram, type ProvisionContext } from '#broker/cluster/provision/index.ts';
+import type { ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import { programEvidence } from './boot-steps.ts';
 
 /**

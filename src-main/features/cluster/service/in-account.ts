@@ -1,4 +1,4 @@
-import { LAB_ACCOUNT } from '#domain/access/access.ts';
+import { LAB_ACCOUNT } from '#broker/cluster/access/model/access.ts';
 import { AccountSession } from '#platform/nats/account-session.ts';
 import { untilApiAnswers } from './api-answers.ts';
 import type { LabRun } from './lab-run.ts';

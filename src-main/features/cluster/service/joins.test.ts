@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { LinkMode, LinkStats } from '#broker/link/index.ts';
-import { NAMED_SHAPES, nodesOf, sitesOf } from '#domain/lab/lab-shape.ts';
-import type { JoinSnapshot } from '#domain/lab/lab.ts';
-import { portBlock } from '#domain/lab/port-block.ts';
+import { NAMED_SHAPES, nodesOf, sitesOf } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { JoinSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { LinkMode, LinkStats } from '#broker/cluster/link/index.ts';
+import { portBlock } from '#broker/cluster/ports/model/port-block.ts';
 import { describeJoins } from './link-snapshots.ts';
 
 const shape = { ...NAMED_SHAPES.regions, edges: ['shop'] };

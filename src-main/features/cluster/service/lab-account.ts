@@ -1,5 +1,5 @@
-import type { AccountExtras } from '#domain/access/lab-access.ts';
-import { Emitter } from '#domain/emitter.ts';
+import { Emitter } from '#basics/emitter.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 import { NO_LOGIN_HELP, type LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';

@@ -1,6 +1,6 @@
-import type { Advisory } from '#domain/lab/advisory.ts';
-import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { Actor, NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 
 /** Receives the lab's events for the timeline. Its methods are called at once and in order, and are not awaited. */

@@ -1,11 +1,11 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { findDeleted } from '#broker/jetstream/find-deleted.ts';
-import { goDurationMs, nodesAcross, type Routez, type StreamDetail, type Varz } from '#broker/monitor/index.ts';
-import { Emitter } from '#domain/emitter.ts';
-import type { Advisory } from '#domain/lab/advisory.ts';
-import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
-import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
+import { Emitter } from '#basics/emitter.ts';
+import { findDeleted } from '#broker/cluster/jetstream/find-deleted.ts';
+import type { Actor, NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
+import { goDurationMs, nodesAcross, type Routez, type StreamDetail, type Varz } from '#broker/cluster/monitor/index.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
+import type { RaftGroup, RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { GivenUpCounts } from '#features/target/service/given-up-counts.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { Urgency } from '#platform/rpc/cell.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { Settings } from '#features/settings/model/settings.ts';
 import { SettingsStore } from '#features/settings/service/settings-store.ts';
 import { parseJson } from '#platform/workspace/state-rows.ts';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { LabMembers } from '#domain/lab/lab-members.ts';
-import { isChanged, type LabShape } from '#domain/lab/lab-shape.ts';
-import type { Persistence } from '#domain/lab/lab.ts';
+import { isChanged, type LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Persistence } from '#broker/cluster/lab/model/lab.ts';
+import type { LabMembers } from '#broker/cluster/member/model/lab-members.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import type { LabStatus } from './lab-status.ts';
 

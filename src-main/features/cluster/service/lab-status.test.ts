@@ -1,12 +1,12 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import type { LinkStats } from '#broker/link/index.ts';
+import { onlySite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { LinkStats } from '#broker/cluster/link/index.ts';
+import { Varz } from '#broker/cluster/monitor/model/varz.ts';
+import { portBlock } from '#broker/cluster/ports/model/port-block.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { onlySite } from '#domain/lab/lab-shape.ts';
-import type { NodeState } from '#domain/lab/node.ts';
-import { portBlock } from '#domain/lab/port-block.ts';
-import { Varz } from '#domain/monitor/varz.ts';
 import { freshSteps, withFailure, withStep } from './boot-steps.ts';
 import { describeLinks, type RouteReport } from './link-snapshots.ts';
 import { emptyHistory, HISTORY_LENGTH, withSample } from './node-history.ts';

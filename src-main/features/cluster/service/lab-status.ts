@@ -1,13 +1,27 @@
+import type { ErrorData } from '#basics/errors/errors.ts';
+import {
+  isChanged,
+  nodesOf,
+  regionNodes,
+  sitesOf,
+  type LabShape,
+  type LabSite,
+} from '#broker/cluster/lab/model/lab-shape.ts';
+import type {
+  BootStep,
+  JoinSnapshot,
+  LabSnapshot,
+  LinkSnapshot,
+  Persistence,
+  ServerProgram,
+} from '#broker/cluster/lab/model/lab.ts';
+import type { NodeHistory, NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { LinkStats } from '#broker/cluster/link/index.ts';
+import { predecessorOf } from '#broker/cluster/member/model/lab-members.ts';
+import { portBlock, type PortBlock } from '#broker/cluster/ports/model/port-block.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
+import type { ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import type { ClusterLayout } from '#broker/index.ts';
-import type { LinkStats } from '#broker/link/index.ts';
-import type { ErrorData } from '#domain/errors.ts';
-import { predecessorOf } from '#domain/lab/lab-members.ts';
-import { isChanged, nodesOf, regionNodes, sitesOf, type LabShape, type LabSite } from '#domain/lab/lab-shape.ts';
-import type { BootStep, JoinSnapshot, LabSnapshot, LinkSnapshot, Persistence, ServerProgram } from '#domain/lab/lab.ts';
-import type { NodeHistory, NodeName, NodeState } from '#domain/lab/node.ts';
-import { portBlock, type PortBlock } from '#domain/lab/port-block.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { ServerVersion } from '#domain/lab/server-version.ts';
 import { Cell, type Urgency } from '#platform/rpc/cell.ts';
 import { Notices } from '#platform/workspace/notices.ts';
 import { freshSteps } from './boot-steps.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { Emitter } from '#domain/emitter.ts';
-import type { Persistence } from '#domain/lab/lab.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { Emitter } from '#basics/emitter.ts';
+import type { Persistence } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { STREAMS_KEY } from '#features/stream/service/store-keys.ts';
 import { nodesWithStore } from '#platform/workspace/node-stores.ts';
 import type { Workspace } from '#platform/workspace/workspace.ts';

@@ -1,8 +1,8 @@
-import type { LinkStats } from '#broker/link/index.ts';
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import type { JoinSnapshot, LinkSnapshot } from '#domain/lab/lab.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { linkId, routeLinksOf, siteLinksBetween, type PortBlock } from '#domain/lab/port-block.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { JoinSnapshot, LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { LinkStats } from '#broker/cluster/link/index.ts';
+import { linkId, routeLinksOf, siteLinksBetween, type PortBlock } from '#broker/cluster/ports/model/port-block.ts';
 
 /**
  * The routes that one node reports: maps each peer to the round-trip time in milliseconds. `null` while the node does

@@ -1,4 +1,4 @@
-import type { LogLine, NodeName } from '#domain/lab/node.ts';
+import type { LogLine, NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
 import type { LabService } from './lab-service.ts';
 

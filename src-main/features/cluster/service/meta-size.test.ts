@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Jsz } from '#domain/monitor/jsz.ts';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
 import { wrongMetaSizes } from './meta-size.ts';
 
 const { signal } = new AbortController();

@@ -1,6 +1,6 @@
-import type { NodeMonitor } from '#broker/monitor/index.ts';
-import { pollUntil } from '#broker/wait/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { NodeMonitor } from '#broker/cluster/monitor/index.ts';
 
 /**
  * How long to wait for a node to report the correct size of the meta group. A new meta leader counts only the members

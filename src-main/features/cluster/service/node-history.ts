@@ -1,4 +1,4 @@
-import type { NodeHistory, NodeName } from '#domain/lab/node.ts';
+import type { NodeHistory, NodeName } from '#broker/cluster/lab/model/node.ts';
 
 export const HISTORY_LENGTH = 60;
 

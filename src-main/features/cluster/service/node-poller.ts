@@ -1,3 +1,4 @@
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import {
   goDurationMs,
   MonitorHttp,
@@ -7,8 +8,7 @@ import {
   type Raftz,
   type Routez,
   type Varz,
-} from '#broker/monitor/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+} from '#broker/cluster/monitor/index.ts';
 import { answersInTurns } from './answers-in-turns.ts';
 import type { SiteConnectionReport } from './link-snapshots.ts';
 

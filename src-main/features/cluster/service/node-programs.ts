@@ -1,7 +1,7 @@
-import { compareVersions, resolveServerProgram, type ProvisionContext } from '#broker/provision/index.ts';
-import type { BootStep, ServerProgram } from '#domain/lab/lab.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { DEFAULT_VERSIONS, type LabVersions, type ServerVersion } from '#domain/lab/server-version.ts';
+import type { BootStep, ServerProgram } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { compareVersions, resolveServerProgram, type ProvisionContext } from '#broker/cluster/provision/index.ts';
+import { DEFAULT_VERSIONS, type LabVersions, type ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import { findPrograms } from './find-programs.ts';
 

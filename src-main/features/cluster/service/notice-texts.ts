@@ -1,7 +1,7 @@
-import type { OutsideReads } from '#broker/config/index.ts';
+import type { OutsideReads } from '#broker/cluster/config/index.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { Leftovers } from '#broker/index.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { NodeName } from '#domain/lab/node.ts';
 import { formatListeners, type Listener } from '#features/monitor/model/listeners.ts';
 import type { Notices } from '#platform/workspace/notices.ts';
 

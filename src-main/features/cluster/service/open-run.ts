@@ -1,11 +1,11 @@
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { ServerProgram } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { NO_LISTENERS, protocolsOf, type ClientProtocol } from '#broker/cluster/link/model/listeners.ts';
+import { findFreeBlock, hasAddress, type FreeBlock } from '#broker/cluster/ports/index.ts';
+import { DEFAULT_PORT_BASE } from '#broker/cluster/ports/model/port-block.ts';
 import { launchBrokerHost, type ClusterTimings } from '#broker/index.ts';
-import { findFreeBlock, hasAddress, type FreeBlock } from '#broker/ports/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import type { ServerProgram } from '#domain/lab/lab.ts';
-import { NO_LISTENERS, protocolsOf, type ClientProtocol } from '#domain/lab/listeners.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { DEFAULT_PORT_BASE } from '#domain/lab/port-block.ts';
 import type { Workspace } from '#platform/workspace/workspace.ts';
 import { savePorts } from './lab-ports.ts';
 import { LabRun } from './lab-run.ts';

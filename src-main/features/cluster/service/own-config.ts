@@ -1,8 +1,8 @@
-import { checkConfig } from '#broker/config/check-config.ts';
-import { checkAdditions, findOwnListener, outsideReadsOf, type AdditionProblem } from '#broker/config/index.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { checkConfig } from '#broker/cluster/config/check-config.ts';
+import { checkAdditions, findOwnListener, outsideReadsOf, type AdditionProblem } from '#broker/cluster/config/index.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import { invalidLines } from '../model/invalid-lines.ts';

@@ -1,6 +1,6 @@
-import type { LabPhase } from '#domain/lab/lab.ts';
-import type { NodeState } from '#domain/lab/node.ts';
-import { hasQuorum } from '#domain/lab/topology.ts';
+import type { LabPhase } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
+import { hasQuorum } from '#broker/cluster/lab/model/topology.ts';
 
 /**
  * The state that the lab was last asked to be in. `phaseOf` combines it with the states of the nodes into the phase

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import type { RaftLog } from '#domain/lab/raft.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 
 const indexOf = (log: RaftLog | null, node: string): number | null => {

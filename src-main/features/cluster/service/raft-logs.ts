@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { RaftLog } from '#domain/lab/raft.ts';
+import type { RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { ValueSource } from '#platform/rpc/serve.ts';
 import type { LabService } from './lab-service.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import type { NodeState } from '#domain/lab/node.ts';
-import { Jsz } from '#domain/monitor/jsz.ts';
-import { Raftz } from '#domain/monitor/raftz.ts';
-import { Routez } from '#domain/monitor/routez.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
+import { Raftz } from '#broker/cluster/monitor/model/raftz.ts';
+import { Routez } from '#broker/cluster/monitor/model/routez.ts';
 import type { NodeAssets } from './node-poller.ts';
 import { RaftTracker } from './raft-tracker.ts';
 

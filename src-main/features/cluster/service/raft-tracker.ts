@@ -1,9 +1,9 @@
-import { peerIdOf } from '#broker/cluster/peer-id.ts';
-import type { Jsz } from '#broker/monitor/index.ts';
-import type { NodeName, NodeState } from '#domain/lab/node.ts';
-import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from '#domain/lab/raft-groups.ts';
-import type { NodeView } from '#domain/lab/raft-view.ts';
-import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
+import type { NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
+import { peerIdOf } from '#broker/cluster/lab/peer-id.ts';
+import type { Jsz } from '#broker/cluster/monitor/index.ts';
+import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from '#broker/cluster/raft/model/raft-groups.ts';
+import type { NodeView } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup, RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { raftLogOf } from '../model/raft-log.ts';
 import type { NodeAssets } from './node-poller.ts';
 

@@ -1,5 +1,5 @@
-import { renewed } from '#broker/config/index.ts';
-import { OPEN_ACCESS, type LabAccess } from '#domain/access/lab-access.ts';
+import { OPEN_ACCESS, type LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { renewed } from '#broker/cluster/config/index.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 
 /** Reads the lab's login settings. Renews certificates that expire soon, and stores the new ones. */

@@ -1,7 +1,7 @@
-import { reloadServer } from '#broker/cluster/reload-server.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { reloadServer } from '#broker/cluster/lab/reload-server.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { ConfigChange } from '#broker/index.ts';
-import type { Login } from '#broker/login/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
 import type { LabService } from './lab-service.ts';
 
 /**

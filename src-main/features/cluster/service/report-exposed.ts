@@ -1,4 +1,4 @@
-import { outsideReadsOf } from '#broker/config/index.ts';
+import { outsideReadsOf } from '#broker/cluster/config/index.ts';
 import { exposedListeners } from '#features/monitor/model/listeners.ts';
 import type { LabRun } from './lab-run.ts';
 import type { LabStatus } from './lab-status.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
-import { nodesOf, regionNodes, formatShape, sitesOf, type LabShape } from '#domain/lab/lab-shape.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { workspaceError } from '#domain/workspace-errors.ts';
+import { workspaceError } from '#basics/errors/workspace-errors.ts';
+import { nodesOf, regionNodes, formatShape, sitesOf, type LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { inspectStore, nodesWithStore, type StoreContent } from '#platform/workspace/node-stores.ts';
 import type { Workspace } from '#platform/workspace/workspace.ts';
 

@@ -1,5 +1,5 @@
 import { totalmem } from 'node:os';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { clusterError } from '../model/errors.ts';
 
 /** The memory to plan for each node. A node needs 25 MB without streams, and 40 MB after some thousand messages. */

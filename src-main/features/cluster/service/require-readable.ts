@@ -1,7 +1,7 @@
 import { glob, readFile } from 'node:fs/promises';
 import { join, sep } from 'node:path';
-import type { Jsz } from '#broker/monitor/index.ts';
-import { isTooOldFor, sinceLevel } from '#domain/lab/server-version.ts';
+import type { Jsz } from '#broker/cluster/monitor/index.ts';
+import { isTooOldFor, sinceLevel } from '#broker/cluster/server/model/server-version.ts';
 import { clusterError } from '../model/errors.ts';
 
 interface Required {

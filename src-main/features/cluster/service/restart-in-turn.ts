@@ -1,6 +1,6 @@
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { ConfigChange } from '#broker/index.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
-import { natsError } from '#domain/nats-errors.ts';
 import { untilApiAnswers } from './api-answers.ts';
 import type { LabService } from './lab-service.ts';
 

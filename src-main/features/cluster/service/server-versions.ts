@@ -1,8 +1,8 @@
-import { checkConfig } from '#broker/config/check-config.ts';
-import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
-import type { ServerVersion } from '#domain/lab/server-version.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { checkConfig } from '#broker/cluster/config/check-config.ts';
+import type { FaultRecipe, Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import { clusterError } from '../model/errors.ts';
 import type { LabService } from './lab-service.ts';
 import { requireReadable } from './require-readable.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { SystemSession } from '#platform/nats/system-session.ts';

@@ -1,6 +1,6 @@
-import type { StreamDetail } from '#broker/monitor/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { StreamDetail } from '#broker/cluster/monitor/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import { findStreams } from '#features/target/service/find-streams.ts';
 import { detailsOf } from '#features/target/service/remote-poller.ts';

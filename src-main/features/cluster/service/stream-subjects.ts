@@ -1,6 +1,6 @@
-import type { PlannedMapping } from '#domain/access/roles.ts';
-import type { StreamSubjects } from '#domain/call/call-log.ts';
-import type { Jsz } from '#domain/monitor/jsz.ts';
+import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
+import type { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
+import type { StreamSubjects } from '#broker/observe/call/model/call-log.ts';
 
 /** The subjects that the streams of all accounts take, from the nodes' reports, and those that are mapped. */
 export function streamSubjectsIn(

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { LabSnapshot, LabSummary } from '#domain/lab/lab.ts';
-import type { LoadStatus } from '#domain/lab/load.ts';
+import type { LabSnapshot, LabSummary } from '#broker/cluster/lab/model/lab.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { ValueSource } from '#platform/rpc/serve.ts';
 import { isUp } from './phase.ts';

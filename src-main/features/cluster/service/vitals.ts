@@ -1,5 +1,5 @@
-import type { Jsz, Varz } from '#broker/monitor/index.ts';
-import type { NodeSnapshot } from '#domain/lab/node.ts';
+import type { NodeSnapshot } from '#broker/cluster/lab/model/node.ts';
+import type { Jsz, Varz } from '#broker/cluster/monitor/index.ts';
 import { freeOf } from '#features/target/service/node-answers.ts';
 
 export type Vitals = NonNullable<NodeSnapshot['vitals']>;

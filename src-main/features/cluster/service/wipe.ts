@@ -1,5 +1,5 @@
-import { requireAllowed } from '#domain/lab/node-operations.ts';
-import type { NodeName, WipePreview } from '#domain/lab/node.ts';
+import { requireAllowed } from '#broker/cluster/lab/model/node-operations.ts';
+import type { NodeName, WipePreview } from '#broker/cluster/lab/model/node.ts';
 import type { SeenStream } from '#features/stream/service/seen-streams.ts';
 import type { LabService } from './lab-service.ts';
 import { measureFolder, removeFolder } from './storage.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import { natsOptions } from './login/cli.ts';
 import type { Destination } from './login/login-help.ts';
 import { natsBytes } from './spelling.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 
 /**
  * The servers that a `jetlab` command shown to the user must act on. It is never optional, because a copied command

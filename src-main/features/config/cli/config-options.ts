@@ -1,9 +1,9 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { ConfigField, FieldUnit } from '#basics/nats/config-field.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { integer, parsedBy } from '#cli/arguments.ts';
-import type { ConfigField, FieldUnit } from '#domain/config/config-field.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { parseDuration } from '#domain/text/duration.ts';
 
 type Field = ConfigField<string, string>;
 type Values = Readonly<Record<string, unknown>>;

@@ -1,7 +1,7 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { formatChoice } from './format-choice.ts';
 
 /** A value of a configuration in words: "7 d", "20 GiB", "no limit", "orders.>  billing.*". */

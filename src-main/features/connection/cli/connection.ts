@@ -1,9 +1,9 @@
 import { Option, type Command } from 'commander';
+import { JetlabError } from '#basics/errors/errors.ts';
 import { millis } from '#cli/arguments.ts';
 import { withSecret } from '#cli/ask-secret.ts';
 import type { Cli } from '#cli/cli.ts';
 import { chosenConnection, openRegistry } from '#cli/local-connections.ts';
-import { JetlabError } from '#domain/errors.ts';
 import { connectionLines, diagnosisLines, formatPermission } from './format.ts';
 
 /** The timeout of a connection test. */

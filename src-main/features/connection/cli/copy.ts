@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { integer, timeOf } from '#cli/arguments.ts';
 import { withSecret } from '#cli/ask-secret.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { chosenConnection } from '#cli/local-connections.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { copiedSum, describeCopied, type CopiedStream, type CopyJob, type CopyPlan } from '../model/copy.ts';
 
 interface CopyOptions {

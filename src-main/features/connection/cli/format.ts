@@ -1,6 +1,6 @@
+import type { Connection } from '#basics/nats/connection.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
-import type { Connection } from '#domain/connection/connection.ts';
 import type { Diagnosis } from '../model/diagnosis.ts';
 
 /** Formats the output of `jetlab connection list`. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Connection, ConnectionId, TargetState } from '#domain/connection/connection.ts';
+import { Connection, ConnectionId, TargetState } from '#basics/nats/connection.ts';
 import { Destination } from '#features/codegen/model/login/login-help.ts';
 import { AccountFacts } from '#features/target/model/account.ts';
 import { TargetServers } from '#features/target/model/servers.ts';

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
-import { ErrorValue } from '#domain/error-value.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 
 const time = z.number().nullable().describe('milliseconds since the epoch');
 

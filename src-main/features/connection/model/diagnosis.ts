@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
 
 /** The steps of a connection test, in order. */
 export const DIAGNOSIS_STEPS = [

@@ -1,5 +1,5 @@
-import { defineErrors } from '#domain/errors.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 
 const unsupportedLogins = {
   op: {
@@ -201,7 +201,7 @@ const catalogue = {
 /** Creates an error about connections to other servers. */
 export const connectionError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     connection: typeof catalogue;
   }

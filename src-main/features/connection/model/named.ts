@@ -1,4 +1,4 @@
-import type { Connection } from '#domain/connection/connection.ts';
+import type { Connection } from '#basics/nats/connection.ts';
 
 /**
  * Returns the connections that match a name, with or without the prefix `context/` or `own/`. If a `nats` CLI context

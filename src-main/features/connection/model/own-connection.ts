@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ConnectionColour, ConnectionId } from '#domain/connection/connection.ts';
+import { ConnectionColour, ConnectionId } from '#basics/nats/connection.ts';
 
 /**
  * The login methods of a connection made in Jetlab. `seed` and `jwt` take typed or pasted text; `nkey` and `creds` take

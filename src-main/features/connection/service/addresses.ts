@@ -1,5 +1,5 @@
 import { isIPv6 } from 'node:net';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
 import { connectionError } from '../model/errors.ts';
 
 /** The parsed addresses of a connection. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { nkeys } from '@nats-io/transport-node';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import { createPartOfHost } from '#platform/rpc/create-host.ts';
 import { NEW_CONNECTION, type ConnectionDraft, type OwnConnection } from '../model/own-connection.ts';
 import { ConnectionRegistry } from './connection-registry.ts';

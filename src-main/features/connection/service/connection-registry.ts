@@ -1,10 +1,10 @@
 import { homedir } from 'node:os';
 import { join } from 'node:path';
-import type { Login } from '#broker/login/index.ts';
-import { commandError } from '#domain/command-errors.ts';
-import type { Connection, ConnectionId } from '#domain/connection/connection.ts';
-import { Emitter } from '#domain/emitter.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { Emitter } from '#basics/emitter.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import type { Connection, ConnectionId } from '#basics/nats/connection.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { Destination, LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';

@@ -1,9 +1,9 @@
 import { X509Certificate } from 'node:crypto';
 import { nkeys } from '@nats-io/transport-node';
-import type { Login } from '#broker/login/index.ts';
-import { ConnectionColour, type Connection, type ConnectionId } from '#domain/connection/connection.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { ConnectionColour, type Connection, type ConnectionId } from '#basics/nats/connection.ts';
+import { fileText } from '#basics/text/file-text.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import { connectionError } from '../model/errors.ts';
 import { parseAddresses, type Addresses } from './addresses.ts';
 import { parseContext, type ContextFields, type ContextFile } from './nats-contexts.ts';

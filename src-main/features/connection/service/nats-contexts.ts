@@ -1,13 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { z } from 'zod';
-import { readLimited } from '#broker/files/index.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
-import { formatJson } from '#domain/text/json-text.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { readLimited } from '#basics/node/files/index.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { fileReason } from './file-reason.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** An optional string. The `nats` CLI writes every field, with "" or null where nothing is set. */
 const text = z

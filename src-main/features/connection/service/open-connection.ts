@@ -1,5 +1,5 @@
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { TargetExtension } from '#core/target-services.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
 import type { Host, InputOf } from '#features/contracts.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
 import type { CoreEntries } from '#platform/workspace/entries.ts';

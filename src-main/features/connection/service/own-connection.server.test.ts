@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import { ConfiguredServer, until } from '#broker/testing/index.ts';
 import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import { NEW_CONNECTION } from '../model/own-connection.ts';
 

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { ConnectionColour, type Connection, type ConnectionId } from '#domain/connection/connection.ts';
+import { ConnectionColour, type Connection, type ConnectionId } from '#basics/nats/connection.ts';
 import { connectionError } from '../model/errors.ts';
 import type { AuthMethod, OwnConnection } from '../model/own-connection.ts';
 import { parseAddresses } from './addresses.ts';

@@ -1,10 +1,10 @@
 import { homedir } from 'node:os';
 import { resolve } from 'node:path';
-import { readLimited } from '#broker/files/index.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { fileError } from '#domain/text/file-errors.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { readLimited } from '#basics/node/files/index.ts';
+import { fileError } from '#basics/text/file-errors.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import { connectionError } from '../model/errors.ts';
 import { fileReason } from './file-reason.ts';
 

@@ -1,8 +1,8 @@
 import { mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
-import { ConnectionId } from '#domain/connection/connection.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { OwnConnection } from '../model/own-connection.ts';
 
 const Entry = z.object({

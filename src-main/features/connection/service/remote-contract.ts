@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { contract, type Contract } from '#features/contracts.ts';
 import { targetError } from '#features/target/model/errors.ts';
 import type { Served, ValueSource } from '#platform/rpc/serve.ts';

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { history as historyPart } from '#features/history/contract.ts';
 import { HistoryService } from '#features/history/service/history-service.ts';
 import { HistoryStore } from '#features/history/service/history-store.ts';

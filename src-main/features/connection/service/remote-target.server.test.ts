@@ -1,8 +1,8 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { expect, test } from 'vitest';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import { ConfiguredServer, oldServerProgram, until } from '#broker/testing/index.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
 import { openLine } from './testing/open-line.ts';

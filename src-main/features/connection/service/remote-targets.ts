@@ -1,10 +1,10 @@
 import { join } from 'node:path';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { usualReplicasOf } from '#broker/cluster/lab/model/topology.ts';
 import { targetServices, type TargetExtension } from '#core/target-services.ts';
-import type { AccountExtras } from '#domain/access/lab-access.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { labError } from '#domain/lab/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { usualReplicasOf } from '#domain/lab/topology.ts';
 import { NO_LOGIN_HELP, type LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { contract, type Contract, type Host, type InputOf } from '#features/contracts.ts';
 import type { ReportingTarget } from '#features/health/service/alert-service.ts';

@@ -1,4 +1,4 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { Keychain } from './keychain.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
+import type { ConnectionId, TargetState } from '#basics/nats/connection.ts';
 import { ConfiguredServer, findTestBlock, startConfiguredCluster, until } from '#broker/testing/index.ts';
-import type { ConnectionId, TargetState } from '#domain/connection/connection.ts';
 import type { TargetServers } from '#features/target/model/servers.ts';
 import { openWith, valueOf } from './testing/open-with.ts';
 

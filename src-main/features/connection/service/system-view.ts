@@ -1,10 +1,10 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import type { NodeMonitor } from '#broker/monitor/index.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { NodeMonitor } from '#broker/cluster/monitor/index.ts';
 import type { AccountFacts } from '#features/target/model/account.ts';
 import type { RemoteServer, TargetServers } from '#features/target/model/servers.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';

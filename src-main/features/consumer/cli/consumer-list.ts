@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { refreshLists, valueOf, waitFor, withLab, type Lab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 
 /**

@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import { visibleJson } from '#basics/text/visible-text.ts';
 import { comingTime, integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { requireLossConfirmed } from '#cli/confirm-loss.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { visibleJson } from '#domain/text/visible-text.ts';
 import { consumerCode, type CodeLanguage } from '#features/codegen/model/config/index.ts';
 import { ARGUMENT_HELP, assignedFields, fieldValues, withFieldOptions } from '#features/config/cli/config-options.ts';
 import {

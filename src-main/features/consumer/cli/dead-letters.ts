@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatDateAndClock } from '#basics/text/elapsed.ts';
 import { integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatDateAndClock } from '#domain/text/elapsed.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { resultLines } from '#features/message/cli/format-publish.ts';
 import { REPLICAS, usualReplicas } from '#features/stream/cli/replicas.ts';

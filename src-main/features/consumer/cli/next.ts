@@ -1,9 +1,9 @@
 import { Option, type Command } from 'commander';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { contentLines, textOf } from '#features/message/cli/format-payload.ts';
 import { consumerError } from '../model/errors.ts';

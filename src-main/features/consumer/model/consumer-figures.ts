@@ -1,4 +1,4 @@
-import type { ConsumerDetail } from '#domain/monitor/jsz.ts';
+import type { ConsumerDetail } from '#broker/cluster/monitor/model/jsz.ts';
 import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 
 const NOWHERE = { consumer_seq: 0, stream_seq: 0, last_active: null };

@@ -1,5 +1,5 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatMoment } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatMoment } from '#basics/text/elapsed.ts';
 import type { NextDelivery } from './next-delivery.ts';
 
 /** Describes the next delivery in one sentence. */

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'consumer-pushes': (d: { name: string; subject: string }) => ({
@@ -43,7 +43,7 @@ const catalogue = {
 /** Creates an error about consumers. */
 export const consumerError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     consumer: typeof catalogue;
   }

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 
 /**
  * The subjects of the advisories about messages that reached `max_deliver` or were terminated. The advisories are

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { applyTransform, parseTransform } from '#domain/subject/transform/transform.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import type { StreamConfig, StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { applyTransform, parseTransform } from '#basics/subject/transform/transform.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 
 /** The predicted result of republishing dead letters. */
 export const RepublishPlan = z.object({

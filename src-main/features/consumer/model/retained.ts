@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 
 /*
  * Predicts which stored messages a stream deletes when one of its consumers changes. A work queue keeps a message until

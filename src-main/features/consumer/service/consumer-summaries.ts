@@ -1,7 +1,7 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { ConsumerDetail, StreamDetail } from '#broker/cluster/monitor/model/jsz.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { filtersOf, isPush, withConsumerDefaults } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerSummary, ConsumerTrouble } from '#features/stream/model/consumer.ts';
 import { holdings } from '#features/target/service/node-answers.ts';

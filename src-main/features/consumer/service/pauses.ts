@@ -1,5 +1,5 @@
-import { pollUntil } from '#broker/wait/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { pauseConsumer, readConsumer, type ConsumerKey } from '#features/stream/service/consumer-requests.ts';

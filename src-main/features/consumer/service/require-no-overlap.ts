@@ -1,5 +1,5 @@
-import { natsError } from '#domain/nats-errors.ts';
-import { INVALID_CONFIG } from '#domain/server-codes.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { INVALID_CONFIG } from '#basics/errors/server-codes.ts';
 import { conflictsWithOthers } from '#features/config/model/consumer/checks/kind.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';

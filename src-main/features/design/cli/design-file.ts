@@ -1,7 +1,7 @@
+import { DESIGN_FILE } from '#basics/text/file-limit.ts';
 import type { Cli } from '#cli/cli.ts';
 import { OutputFile } from '#cli/output-file.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import type { Design } from '../model/document.ts';
 import { designError } from '../model/errors.ts';
 import { printChanged } from '../model/text/keep-lines.ts';

@@ -40,7 +40,7 @@ export function addIsolationCommand(design: Command, cli: () => Cli): void {
 async function tryAll(cli: Cli, { design }: ReadDesign, { pairs }: Isolation): Promise<Map<string, Tried>> {
   const [{ tryAccesses }, { cacheDir, resolveServerProgram }] = await Promise.all([
     import('../service/isolation/try-access.ts'),
-    import('#broker/provision/index.ts'),
+    import('#broker/cluster/provision/index.ts'),
   ]);
   const program = await resolveServerProgram({
     cacheDir: cacheDir(process.env),

@@ -1,10 +1,10 @@
 import { Option, type Command } from 'commander';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withLab } from '#cli/lab.ts';
 import { OutputFile } from '#cli/output-file.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { applyChange } from '../model/edit/change.ts';
 import { WORKER_LANGUAGES, workerCode, type WorkerLanguage } from '../model/partition/code/index.ts';
 import { formatKill } from '../model/partition/format.ts';

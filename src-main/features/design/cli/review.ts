@@ -1,11 +1,11 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { Option, type Command } from 'commander';
+import { fileText } from '#basics/text/file-text.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { PLAIN, terminalLine, type Style } from '#cli/format/style.ts';
 import { OutputFile, pageKind } from '#cli/output-file.ts';
-import { fileText } from '#domain/text/file-text.ts';
 import { emptyDesign, type Design } from '../model/document.ts';
 import { designError } from '../model/errors.ts';
 import { RISKS } from '../model/review/change.ts';

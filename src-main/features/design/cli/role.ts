@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { applyChange } from '../model/edit/change.ts';
 import { permissionLines, putRoleOfCalls, roleNameOf } from '../model/isolation/role-of-calls.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';

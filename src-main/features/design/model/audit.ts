@@ -1,5 +1,5 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { Design, PlannedSubject } from './document.ts';
 import { Coverage, type Capture } from './match/coverage.ts';
 

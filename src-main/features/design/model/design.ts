@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { Actor } from '#domain/lab/node.ts';
-import { NodeName } from '#domain/lab/node.ts';
+import { Actor } from '#broker/cluster/lab/model/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 /** The name of a design's file without its extension: lower-case letters, digits and hyphens. */
 export const DesignId = z.string().regex(/^[a-z0-9][a-z0-9-]{0,60}$/, 'a name of small letters, digits and hyphens');

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import {
   consumerFilters,
   consumerName,

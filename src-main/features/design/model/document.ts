@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
+import { PlannedMapping, PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { Duration, Share } from './flow/quantities.ts';
 
 export const DESIGN_VERSION = 1;

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'design-unreadable': (d: { name: string; line: number; column: number; reason: string }) => ({
@@ -68,7 +68,7 @@ const catalogue = {
 /** Creates an error about designs. */
 export const designError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     design: typeof catalogue;
   }

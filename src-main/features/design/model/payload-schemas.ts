@@ -1,4 +1,4 @@
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import type { JsonSchemas } from '#features/message/model/payload-schema.ts';
 import type { Design } from './document.ts';
 import { toPattern } from './tokens.ts';

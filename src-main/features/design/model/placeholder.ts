@@ -1,6 +1,6 @@
-import { seededRandom } from '#domain/lab/seeded-random.ts';
-import { checkSubject } from '#domain/subject/subject.ts';
-import { tokensOf } from '#domain/subject/tokens.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
+import { checkSubject } from '#basics/subject/subject.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
 import { patternSample } from '#features/message/model/pattern-sample.ts';
 import { patternAccepts } from '#features/message/model/token-pattern.ts';
 import type { Placeholder } from './document.ts';

@@ -1,4 +1,4 @@
-import type { ConfigField } from '#domain/config/config-field.ts';
+import type { ConfigField } from '#basics/nats/config-field.ts';
 import type { BucketDraft, BucketKind, BucketOption } from '#features/bucket/model/bucket-kind.ts';
 import { checkBucket } from '#features/bucket/model/check-bucket.ts';
 import { streamFields, type StreamConfig } from '#features/config/model/stream/index.ts';

@@ -1,5 +1,5 @@
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { tokenOf, tokensOf } from '#domain/subject/tokens.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { tokenOf, tokensOf } from '#basics/subject/tokens.ts';
 
 /** Converts a planned subject to a pattern for the server: `orders.{region}.created` -> `orders.*.created`. */
 export function toPattern(subject: string): string {

@@ -1,9 +1,9 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
 import { isEqual } from '#features/rollout/model/apply/environments.ts';
 import { acceptProposal, adviseDesign, type Proposal } from '../model/advice/advise.ts';
 import type { Design } from '../model/document.ts';

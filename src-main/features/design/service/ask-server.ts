@@ -1,5 +1,5 @@
-import { hasWildcard } from '#domain/subject/subject.ts';
-import { mapSubject, type AccountMapping } from '#domain/subject/transform/mapping.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
+import { mapSubject, type AccountMapping } from '#basics/subject/transform/mapping.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import type { Target } from '#features/target/service/target.ts';

@@ -1,4 +1,4 @@
-import { completeSubject } from '#domain/subject/complete.ts';
+import { completeSubject } from '#basics/subject/complete.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { Turns } from '#platform/rpc/turns.ts';
 import type { Design } from '../model/document.ts';

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { readLimited, writeWhole } from '#broker/files/index.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { JetlabError } from '#domain/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { DESIGN_FILE } from '#domain/text/file-limit.ts';
-import { fileText, lossyText } from '#domain/text/file-text.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { readLimited, writeWhole } from '#basics/node/files/index.ts';
+import { DESIGN_FILE } from '#basics/text/file-limit.ts';
+import { fileText, lossyText } from '#basics/text/file-text.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import { linkedDesigns } from '#platform/workspace/project-folder.ts';
 import type { DesignFile, TextEdit } from '../model/design.ts';
 import { designError } from '../model/errors.ts';

@@ -1,4 +1,4 @@
-import type { PlannedMapping } from '#domain/access/roles.ts';
+import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';

@@ -1,8 +1,8 @@
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatClock } from '#basics/text/elapsed.ts';
+import { spanTable, traceLines } from '#broker/observe/trace/model/trace-text.ts';
+import type { Trace } from '#broker/observe/trace/model/trace.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatClock } from '#domain/text/elapsed.ts';
-import { spanTable, traceLines } from '#domain/trace/trace-text.ts';
-import type { Trace } from '#domain/trace/trace.ts';
 import type { Retention } from '../model/retention/retention.ts';
 
 const MAX_LINES = 12;

@@ -1,8 +1,8 @@
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatCheck } from '#basics/check/format-check.ts';
+import { formatClock } from '#basics/text/elapsed.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts } from '#cli/format/table.ts';
-import type { Figure } from '#domain/check-result.ts';
-import { formatCheck } from '#domain/format-check.ts';
-import { formatClock } from '#domain/text/elapsed.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import { answerOf, longFindings } from '../model/answer.ts';
 import type { Finding } from '../model/finding.ts';

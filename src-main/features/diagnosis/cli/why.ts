@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
 import { explainArguments, header, integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
@@ -6,7 +7,6 @@ import { withLab } from '#cli/lab.ts';
 import { askServers, type OnServers } from '#cli/on-servers.ts';
 import { OutputFile } from '#cli/output-file.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import type { Verdict } from '../model/finding.ts';
 import { forTarget } from '../model/for-target.ts';
 import { MAX_WATCH_MS } from '../model/watch-time.ts';

@@ -1,6 +1,6 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import { formatFew } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import type { Finding, Verdict } from './finding.ts';
 import { command, wordsOf } from './format.ts';
 import { isNote, ranked } from './ranking.ts';

@@ -1,5 +1,5 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { hasWildcard } from '#domain/subject/subject.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
 import type { Remedy } from './finding.ts';
 import { advice, command, duration } from './format.ts';
 

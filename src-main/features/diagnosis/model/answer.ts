@@ -1,6 +1,6 @@
-import type { Figure } from '#domain/check-result.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatMoment, formatUptime } from '#domain/text/elapsed.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatMoment, formatUptime } from '#basics/text/elapsed.ts';
 import type { Finding, Remedy, Verdict } from './finding.ts';
 
 /* Splits a verdict into the short answer and the rest, in the same way for the terminal, the window and assistants. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { StreamActivity } from '#domain/call/activity.ts';
-import { notChecked, type Figure } from '#domain/check-result.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { notChecked, type Figure } from '#basics/check/check-result.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import type { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import { countSequences, startOfFlow, type StreamFlow } from './balance/stream-balance.ts';
 import { nameOfClient, Listener } from './clients.ts';
 import { CopyingStream, namesOfCopying } from './copied-by.ts';

@@ -9,7 +9,7 @@ import { withDeniedAcks } from './for-login.ts';
 import { diagnosePublish } from './publish/causes.ts';
 import { diagnoseSilence } from './silence.ts';
 import { withoutUnsureForecast } from './unsure-forecast.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** Applies the rules of its kind to a case. */
 export function judgeCase(context: DiagnosisCase): Verdict {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 
 /** A connection of an application, as its server names it. */
 const Connection = z.object({ node: z.string(), cid: z.number(), name: z.string().nullable() });

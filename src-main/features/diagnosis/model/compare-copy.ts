@@ -1,8 +1,8 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { canMatch } from '#domain/subject/stored-subjects.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { canMatch } from '#basics/subject/stored-subjects.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { COPY_LATE_MS, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { lower } from './format.ts';
 import { stopsWhenFull } from './full-mirror.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatFew } from '#domain/text/count.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { filtersOfCopy, originsIn } from '#features/stream/model/copy-facts.ts';
 import type { Cause } from './rule.ts';
 

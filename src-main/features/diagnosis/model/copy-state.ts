@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { compareCopy } from './compare-copy.ts';

@@ -1,4 +1,4 @@
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import type { StreamContext } from './background.ts';
 import { advice } from './format.ts';
 import type { Rule } from './rule.ts';

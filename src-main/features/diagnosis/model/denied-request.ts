@@ -1,4 +1,4 @@
-import { notChecked } from '#domain/check-result.ts';
+import { notChecked } from '#basics/check/check-result.ts';
 import type { Verdict } from './finding.ts';
 
 /**

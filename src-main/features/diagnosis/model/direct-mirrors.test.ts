@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { directMirrorsOf } from './direct-mirrors.ts';
 
 test.each([

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatFew } from '#domain/text/count.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { filtersOfCopy, renamesSubjects } from '#features/stream/model/copy-facts.ts';
 import { advice } from './format.ts';
 import { COPY_DELETION } from './risks.ts';

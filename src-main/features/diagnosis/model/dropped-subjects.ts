@@ -1,6 +1,6 @@
-import type { StreamActivity } from '#domain/call/activity.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import type { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import { editStream } from './publish/facts.ts';
 import type { Cause } from './rule.ts';
 

@@ -1,4 +1,4 @@
-import { notChecked } from '#domain/check-result.ts';
+import { notChecked } from '#basics/check/check-result.ts';
 import { hasWholeHistory, type RecentChange, type StreamContext } from './background.ts';
 import { advice } from './format.ts';
 import type { Rule } from './rule.ts';

@@ -1,5 +1,5 @@
-import { defineErrors } from '#domain/errors.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
+import { formatFew } from '#basics/text/count.ts';
 
 const catalogue = {
   'case-unreadable': (d: { name: string; reason: string }) => ({
@@ -23,7 +23,7 @@ const catalogue = {
 /** Creates an error of the diagnosis feature (`jetlab why`). */
 export const diagnosisError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     diagnosis: typeof catalogue;
   }

@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { duration, timeOf } from './format.ts';
 

@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 
 /** Whether a message can match the filters of two consumers. An empty list matches every subject. */
 export function filtersOverlap(own: readonly string[], other: readonly string[]): boolean {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { CheckResult, Figure } from '#domain/check-result.ts';
+import { CheckResult, Figure } from '#basics/check/check-result.ts';
 import type { PlainNats } from '#features/codegen/model/nats-command.ts';
 import type { PlainCommand } from '#features/codegen/model/shown-command.ts';
 import { NextDelivery } from '#features/consumer/model/next-delivery.ts';

@@ -1,6 +1,6 @@
-import type { AccountLimits } from '#domain/limits/account-limits.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import type { AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { Finding, Remedy, Verdict } from './finding.ts';
 import { action, advice, command, wordsOf } from './format.ts';

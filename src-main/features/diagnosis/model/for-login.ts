@@ -1,5 +1,5 @@
-import { ackSubjects } from '#domain/consumer/reply-subjects.ts';
-import { mayPublish, maySubscribe, type Permissions } from '#domain/subject/permission.ts';
+import { ackSubjects } from '#basics/nats/reply-subjects.ts';
+import { mayPublish, maySubscribe, type Permissions } from '#basics/subject/permission.ts';
 import { OWN_READER } from '#features/stream/model/consumer.ts';
 import type { Remedy, Verdict } from './finding.ts';
 import { advice, wordsOf } from './format.ts';

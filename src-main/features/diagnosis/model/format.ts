@@ -1,6 +1,6 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
 import { plainCommand } from '#features/codegen/model/shown-command.ts';
 import type { Finding, Remedy } from './finding.ts';

@@ -1,8 +1,8 @@
-import type { StreamActivity } from '#domain/call/activity.ts';
-import { notChecked } from '#domain/check-result.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import type { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import type { Background, StreamContext } from './background.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { advice, command, duration } from './format.ts';

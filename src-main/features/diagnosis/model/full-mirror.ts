@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 type Config = Partial<Pick<StreamConfig, 'mirror' | 'num_replicas'>>;
 

@@ -1,4 +1,4 @@
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { describeGivenUp, type GivenUp } from '#features/consumer/model/given-up.ts';
 import type { Remedy } from './finding.ts';

@@ -1,5 +1,5 @@
-import { describeLimit, describeLimitChange } from '#domain/limits/limit-text.ts';
-import type { LabLimits, LimitName } from '#domain/limits/limits.ts';
+import { describeLimit, describeLimitChange } from '#broker/cluster/limits/model/limit-text.ts';
+import type { LabLimits, LimitName } from '#broker/cluster/limits/model/limits.ts';
 import type { Remedy } from './finding.ts';
 import { advice } from './format.ts';
 

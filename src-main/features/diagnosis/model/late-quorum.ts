@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { advice } from './format.ts';
 import { isAway, states, type Replica } from './replicas.ts';
 import type { Cause } from './rule.ts';

@@ -1,6 +1,6 @@
-import { COMPACT_RISK, SOURCE_RISK } from '#domain/kv/full-bucket.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { COMPACT_RISK, SOURCE_RISK } from '#basics/nats/full-bucket.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { KeyCounts } from '#features/kv/model/key-counts.ts';
 import { kvBucketOf } from '#features/kv/model/kv-key.ts';
 import type { Remedy } from './finding.ts';

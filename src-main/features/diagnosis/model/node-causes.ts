@@ -1,5 +1,5 @@
-import type { NodeState } from '#domain/lab/node.ts';
-import { formatClock } from '#domain/text/elapsed.ts';
+import { formatClock } from '#basics/text/elapsed.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import { formatByActor } from '#features/event/model/format-actor.ts';
 import type { Finding } from './finding.ts';
 import { advice, command } from './format.ts';

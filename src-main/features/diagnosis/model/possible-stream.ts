@@ -1,5 +1,5 @@
-import { JetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import { isAssetName } from '#features/config/model/stream/checks/identity.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
 import type { StreamContext } from './background.ts';
 import { advice, command } from './format.ts';
 import type { Rule } from './rule.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { NodeState } from '#domain/lab/node.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import type { Remedy } from './finding.ts';
 import { action, advice, command, type Evidence } from './format.ts';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import type { Figure } from '#domain/check-result.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
 
 /** A stream that republishes its messages to a subject of another stream. */
 export const RepublishingStream = z.object({

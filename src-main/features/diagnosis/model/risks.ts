@@ -1,5 +1,5 @@
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { limitsThatDelete } from '#features/config/model/stream/kept-without-ack.ts';
 

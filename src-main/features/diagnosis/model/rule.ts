@@ -1,4 +1,4 @@
-import type { NotChecked, RuledOut } from '#domain/check-result.ts';
+import type { NotChecked, RuledOut } from '#basics/check/check-result.ts';
 import type { Finding, Verdict } from './finding.ts';
 import { ranked } from './ranking.ts';
 import { withoutUnsureForecast } from './unsure-forecast.ts';

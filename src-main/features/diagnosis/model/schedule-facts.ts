@@ -1,5 +1,5 @@
-import type { Figure } from '#domain/check-result.ts';
-import { formatFew } from '#domain/text/count.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatFew } from '#basics/text/count.ts';
 import type { PendingSchedule } from '#features/message/model/pending-schedule.ts';
 
 const MAX_NAMED = 3;

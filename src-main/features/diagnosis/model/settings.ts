@@ -1,7 +1,7 @@
-import type { ConfigField } from '#domain/config/config-field.ts';
-import { backsBucket, bucketKindOf } from '#domain/stream/bucket-stream.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { writeBytes } from '#domain/text/bytes.ts';
+import { backsBucket, bucketKindOf } from '#basics/nats/bucket-stream.ts';
+import type { ConfigField } from '#basics/nats/config-field.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { writeBytes } from '#basics/text/bytes.ts';
 import { consumerFields, type ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
 import { streamFields } from '#features/config/model/stream/index.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { ConsumerActivity } from '#domain/call/activity.ts';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import { ConsumerActivity } from '#broker/observe/call/model/activity.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { Background, changeFacts } from './background.ts';
 import type { Finding, Remedy, Verdict } from './finding.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { notChecked, ruledOut, toFigures } from '#basics/check/check-result.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { advice } from './format.ts';
 import type { Rule } from './rule.ts';

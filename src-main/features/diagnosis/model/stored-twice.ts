@@ -1,4 +1,4 @@
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { StreamContext } from './background.ts';
 import { advice, duration } from './format.ts';
 import type { Rule } from './rule.ts';

@@ -1,7 +1,7 @@
-import { notChecked } from '#domain/check-result.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { formatBytes, writeBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { StreamContext } from './background.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { mayOutgrowLimits } from './full-mirror.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { COPY_LATE_MS, type CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { StreamFlow } from './balance/stream-balance.ts';
 import { editStream } from './publish/facts.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import type { Remedy } from './finding.ts';
 import { advice, command, duration, messages } from './format.ts';

@@ -1,4 +1,4 @@
-import { notChecked } from '#domain/check-result.ts';
+import { notChecked } from '#basics/check/check-result.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import type { Finding, Verdict } from './finding.ts';

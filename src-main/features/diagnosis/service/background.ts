@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { OF_COPY, type ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';

@@ -1,4 +1,4 @@
-import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { reportedClients } from '#features/target/service/clients.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { Cut, Listener, Pull } from '../model/clients.ts';

@@ -1,8 +1,8 @@
-import type { Connz } from '#broker/monitor/index.ts';
-import { notChecked } from '#domain/check-result.ts';
-import type { LogLine } from '#domain/lab/node.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { goDurationMs } from '#domain/text/go-duration.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { goDurationMs } from '#basics/text/go-duration.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
+import type { Connz } from '#broker/cluster/monitor/index.ts';
 import type { Verdict } from '../model/finding.ts';
 import { advice } from '../model/format.ts';
 import { judgeByAll, type Judged, type Rule } from '../model/rule.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError } from '#domain/errors.ts';
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { requireAssetName } from '#features/stream/service/require-up.ts';

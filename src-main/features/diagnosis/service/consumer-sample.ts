@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { isCutOff, optional, SAMPLE_MS } from './servers.ts';

@@ -1,6 +1,6 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { isMappedAway } from '#domain/subject/transform/mapping.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { canMatch, storedSubjects } from '#basics/subject/stored-subjects.ts';
+import { isMappedAway } from '#basics/subject/transform/mapping.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { OF_COPY, type ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { streamWithAnyOf } from '#features/stream/service/stream-names.ts';

@@ -1,7 +1,7 @@
-import { isJetlabError } from '#domain/errors.ts';
-import type { StreamSource } from '#domain/stream/config/schema.ts';
-import { storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { storedSubjects } from '#basics/subject/stored-subjects.ts';
 import { copiedAs } from '#features/consumer/model/republish.ts';
 import type { DirectQuery, StoredMessage } from '#features/message/service/stored-message.ts';
 import { COPY_LATE_MS, originsIn, ownFacts, type CopyFacts } from '#features/stream/model/copy-facts.ts';

@@ -1,7 +1,7 @@
-import { JetlabError } from '#domain/errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import type { Snapshot } from '#features/stream/model/snapshot.ts';
 import { streamWithAnyOf } from '#features/stream/service/stream-names.ts';
 import type { PublishCase } from '../model/publish/case.ts';

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { labError } from '#domain/lab/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { META_GROUP } from '#domain/lab/raft-view.ts';
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { META_GROUP } from '#broker/cluster/raft/model/raft-view.ts';
 import { hasNoJetStream } from '#features/target/service/find-streams.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { cuttingOff, withClearing, withFaults } from '../model/active-faults.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';

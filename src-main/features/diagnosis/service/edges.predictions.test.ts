@@ -1,9 +1,9 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import { NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
-import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 
 test('where an edge and its centre both take a subject, it is stored if one of them stores it', async () => {

@@ -1,4 +1,4 @@
-import { readAccountLimits } from '#domain/limits/account-limits.ts';
+import { readAccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { Verdict } from '../model/finding.ts';

@@ -1,6 +1,6 @@
 import type { Msg } from '@nats-io/transport-node';
 import { z } from 'zod';
-import { isTerminatedByDeletion } from '#domain/lab/advisory.ts';
+import { isTerminatedByDeletion } from '#broker/cluster/raft/model/advisory.ts';
 import { GIVEN_UP } from '#features/consumer/model/given-up.ts';
 import { isOfOtherDomain } from '#platform/nats/jetstream-domain.ts';
 import type { Background, RecentChange } from '../model/background.ts';

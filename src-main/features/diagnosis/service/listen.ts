@@ -1,8 +1,8 @@
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { readAckSubject } from '#domain/consumer/ack-subject.ts';
-import { ackSubjects } from '#domain/consumer/reply-subjects.ts';
+import { readAckSubject } from '#basics/nats/ack-subject.ts';
+import { apiSubjects } from '#basics/nats/api-subjects.ts';
+import { ackSubjects } from '#basics/nats/reply-subjects.ts';
 import { domainIn, isOfOtherDomain } from '#platform/nats/jetstream-domain.ts';
 import { MAX_HEARD } from '../model/clients.ts';
 

@@ -1,4 +1,4 @@
-import { firstOfEachKind } from '#domain/text/first-of-kind.ts';
+import { firstOfEachKind } from '#basics/text/first-of-kind.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { Background } from '../model/background.ts';
 import { timeOf } from '../model/format.ts';

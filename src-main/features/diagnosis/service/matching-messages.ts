@@ -1,6 +1,6 @@
-import { isSlip } from '#domain/subject/near-miss.ts';
-import { storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
+import { isSlip } from '#basics/subject/near-miss.ts';
+import { storedSubjects } from '#basics/subject/stored-subjects.ts';
+import { subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import type { ConsumerDetail } from '#features/stream/model/consumer.ts';

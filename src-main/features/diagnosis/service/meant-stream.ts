@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';

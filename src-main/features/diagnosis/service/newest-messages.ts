@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
-import { isJetlabError } from '#domain/errors.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';

@@ -1,5 +1,5 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import type { KeptLoss } from '#features/consumer/model/retained.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { ChangeReport } from '#features/history/model/change.ts';

@@ -1,9 +1,9 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { isSlip } from '#domain/subject/near-miss.ts';
-import { mayPublish } from '#domain/subject/permission.ts';
-import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
-import { mapSubject } from '#domain/subject/transform/mapping.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { isSlip } from '#basics/subject/near-miss.ts';
+import { mayPublish } from '#basics/subject/permission.ts';
+import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#basics/subject/subject.ts';
+import { mapSubject } from '#basics/subject/transform/mapping.ts';
 import { isAssetName } from '#features/config/model/stream/checks/identity.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
 import { headerBlockBytes, serverHeaders, unknownHeaders } from '#features/message/model/server-headers.ts';

@@ -2,11 +2,11 @@ import { jetstreamManager, type JetStreamManager, type StreamConfig } from '@nat
 import { headers as newHeaders, type NatsConnection } from '@nats-io/transport-node';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { parseDuration } from '#domain/text/duration.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
 import type { InputOf } from '#features/contracts.ts';
 import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';

@@ -1,4 +1,4 @@
-import type { ActivityQuery, StreamActivity } from '#domain/call/activity.ts';
+import type { ActivityQuery, StreamActivity } from '#broker/observe/call/model/activity.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { optional } from './servers.ts';
 

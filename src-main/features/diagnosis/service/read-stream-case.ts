@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError } from '#domain/errors.ts';
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { consumerGroupId, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { countKeysOfStream } from '#features/kv/service/count-keys.ts';
 import { countUnusedChunks } from '#features/object/service/leftovers.ts';

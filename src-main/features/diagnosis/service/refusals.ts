@@ -1,6 +1,6 @@
-import type { AccountExtras } from '#domain/access/lab-access.ts';
-import type { LogLine } from '#domain/lab/node.ts';
-import { mayPublish, maySubscribe } from '#domain/subject/permission.ts';
+import { mayPublish, maySubscribe } from '#basics/subject/permission.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
 import type { Denial } from '../model/clients.ts';
 

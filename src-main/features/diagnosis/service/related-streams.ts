@@ -1,4 +1,4 @@
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { findStreams } from '#features/target/service/find-streams.ts';
 import { bestOf, holdings } from '#features/target/service/node-answers.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import { operationOf } from '#features/kv/service/kv-message.ts';

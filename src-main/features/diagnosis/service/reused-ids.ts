@@ -1,4 +1,4 @@
-import type { StreamSource } from '#domain/stream/config/schema.ts';
+import type { StreamSource } from '#basics/nats/stream-config/schema.ts';
 import { copiedAs } from '#features/consumer/model/republish.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
-import { peerIdOf } from '#broker/cluster/peer-id.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { peerIdOf } from '#broker/cluster/lab/peer-id.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { findStreams } from '#features/target/service/find-streams.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { REVIVE, type Replica } from '../model/replicas.ts';

@@ -1,7 +1,7 @@
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import { CONSUMER_OFFLINE, STREAM_OFFLINE } from '#domain/server-codes.ts';
-import { isSlip } from '#domain/subject/near-miss.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { CONSUMER_OFFLINE, STREAM_OFFLINE } from '#basics/errors/server-codes.ts';
+import { isSlip } from '#basics/subject/near-miss.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import { isStranded } from '#features/target/service/stranded.ts';

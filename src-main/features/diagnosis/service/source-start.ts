@@ -1,4 +1,4 @@
-import type { StreamSource } from '#domain/stream/config/schema.ts';
+import type { StreamSource } from '#basics/nats/stream-config/schema.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';

@@ -1,4 +1,4 @@
-import type { LogLine } from '#domain/lab/node.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import type { KeptLoss } from '#features/consumer/model/retained.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';

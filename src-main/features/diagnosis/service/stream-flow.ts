@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';

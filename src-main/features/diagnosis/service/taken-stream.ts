@@ -1,7 +1,7 @@
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { STREAM_OFFLINE } from '#domain/server-codes.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { STREAM_OFFLINE } from '#basics/errors/server-codes.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { consumersThatRemove } from '#features/message/service/read-schedules.ts';
 import { subjectIn } from '#features/stream/model/stored-subject.ts';

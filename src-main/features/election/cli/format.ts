@@ -1,5 +1,5 @@
+import { formatExactLength } from '#basics/text/elapsed.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatExactLength } from '#domain/text/elapsed.ts';
 import type { Election } from '../model/observed.ts';
 import type { ElectionStep } from '../model/steps.ts';
 

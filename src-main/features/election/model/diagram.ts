@@ -1,5 +1,5 @@
-import { formatDateAndClock, formatExactLength } from '#domain/text/elapsed.ts';
-import { svgText } from '#domain/text/svg-text.ts';
+import { formatDateAndClock, formatExactLength } from '#basics/text/elapsed.ts';
+import { svgText } from '#basics/text/svg-text.ts';
 import type { Election } from './observed.ts';
 import { electionScenes, type SceneNode } from './scene.ts';
 import { electionSteps, type ElectionStep } from './steps.ts';

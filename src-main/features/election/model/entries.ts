@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { ObservedMessage } from './observed.ts';
 
 /** The progress of one entry of a Raft log: appended by the leader, stored by followers, committed. */

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'election-unheard': (d: { group: string | null }) => ({
@@ -10,7 +10,7 @@ const catalogue = {
 /** Creates an error about elections. */
 export const electionError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     election: typeof catalogue;
   }

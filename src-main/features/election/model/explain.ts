@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { Election, MessageOf } from './observed.ts';
 import { refusalReason } from './vote-reason.ts';
 

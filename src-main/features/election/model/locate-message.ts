@@ -1,5 +1,5 @@
-import type { RaftMessage } from '#domain/lab/election/raft-message.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftMessage } from '#broker/cluster/raft/model/election/raft-message.ts';
 import type { ObservedMessage } from './observed.ts';
 
 /** Where and when one server received a message. */

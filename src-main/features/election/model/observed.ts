@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 const whole = z.number().int();
 const LogEnd = z.object({ index: whole, term: whole });

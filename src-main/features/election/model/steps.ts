@@ -1,6 +1,6 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { Election, ObservedMessage, MessageOf } from './observed.ts';
 import { inOrder } from './order.ts';
 import { refusalReason } from './vote-reason.ts';

@@ -1,5 +1,5 @@
-import type { LogEnd } from '#domain/lab/election/raft-message.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { LogEnd } from '#broker/cluster/raft/model/election/raft-message.ts';
 import type { Election, MessageOf } from './observed.ts';
 import { requestOf } from './order.ts';
 

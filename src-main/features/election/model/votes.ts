@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { Election, MessageOf } from './observed.ts';
 
 /** Counts the votes that a candidate has in a term, its own included. */

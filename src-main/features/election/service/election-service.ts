@@ -1,5 +1,5 @@
-import { raftNameOf } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import { raftNameOf } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { Cell } from '#platform/rpc/cell.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { SYSTEM_USER } from '#broker/config/index.ts';
+import { SYSTEM_USER } from '#broker/cluster/config/index.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
 import type { ObservedMessage } from '../model/observed.ts';
 import { RaftSniffer } from './raft-sniffer.ts';

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { peerIdOf } from '#broker/cluster/peer-id.ts';
-import type { Login } from '#broker/login/index.ts';
-import { EARLY_VOTES } from '#domain/lab/election/early-votes.ts';
-import { readRaftMessage } from '#domain/lab/election/raft-message.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { peerIdOf } from '#broker/cluster/lab/peer-id.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
+import { EARLY_VOTES } from '#broker/cluster/raft/model/election/early-votes.ts';
+import { readRaftMessage } from '#broker/cluster/raft/model/election/raft-message.ts';
 import type { Server } from '#platform/nats/dial.ts';
 import { raftInboxesOf, type ListedSubscription, type RaftInboxes } from '../model/inboxes.ts';
 import { locateMessage } from '../model/locate-message.ts';

@@ -1,6 +1,6 @@
 import type { NatsConnection, Subscription } from '@nats-io/transport-node';
-import type { Login } from '#broker/login/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { Server } from '#platform/nats/dial.ts';
 import { LOCAL_PACE, PinnedConnection } from '#platform/nats/pinned-connection.ts';
 import { takeUpTo } from '#platform/nats/take-up-to.ts';

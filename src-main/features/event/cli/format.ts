@@ -1,5 +1,5 @@
+import { formatClockMs, formatLength } from '#basics/text/elapsed.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
 import type { TimelineEvent } from '../model/event.ts';
 
 /** An event on one line: time, lane and text. For a span that has ended, also its length. */

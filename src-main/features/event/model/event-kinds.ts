@@ -1,4 +1,4 @@
-import { NODE_OPERATIONS, type NodeAction } from '#domain/lab/node-operations.ts';
+import { NODE_OPERATIONS, type NodeAction } from '#broker/cluster/lab/model/node-operations.ts';
 
 /** What all events of one kind have in common. */
 export interface EventKindInfo {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Actor, NodeName } from '#domain/lab/node.ts';
+import { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { EventKind } from './event-kinds.ts';
 
 export const Lane = z.enum(['actions', 'elections', 'advisories', 'publish']);

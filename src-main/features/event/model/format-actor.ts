@@ -1,4 +1,4 @@
-import type { Actor } from '#domain/lab/node.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 
 /** Formats the actor for the end of a sentence: " by you", " from the command line"; empty if the actor is unknown. */
 export function formatByActor(by: Actor | null): string {

@@ -1,5 +1,5 @@
-import type { LabShape } from '#domain/lab/lab-shape.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
+import type { LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { EventKind } from '../model/event-kinds.ts';
 import type { TimelineEvent } from '../model/event.ts';
 

@@ -1,8 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { ExperimentEntry, ExperimentRun, RunSummary } from '#broker/experiment/model/experiment.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
-import type { ExperimentEntry, ExperimentRun, RunSummary } from '#domain/experiment/experiment.ts';
 
 const experiment = (replicas: number) => `name: A moment without applications
 hypothesis: Nothing is lost.

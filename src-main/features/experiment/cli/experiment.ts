@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { Command } from 'commander';
+import type { VerdictWord } from '#broker/experiment/model/experiment-verdict.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmExperiment } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import type { VerdictWord } from '#domain/experiment/experiment-verdict.ts';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 import { recordingError } from '#features/recording/model/errors.ts';
 import { EXPERIMENT_FILE } from '../model/file-limit.ts';
 import { warningsOf } from '../service/file/parse-experiment.ts';

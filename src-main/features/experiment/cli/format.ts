@@ -1,9 +1,9 @@
+import { formatCount } from '#basics/text/count.ts';
+import { formatClockMs, formatLength } from '#basics/text/elapsed.ts';
+import type { InvariantResult, Verdict, VerdictWord } from '#broker/experiment/model/experiment-verdict.ts';
+import type { ExperimentEntry, ExperimentRun, RunSummary, StepStatus } from '#broker/experiment/model/experiment.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
-import type { InvariantResult, Verdict, VerdictWord } from '#domain/experiment/experiment-verdict.ts';
-import type { ExperimentEntry, ExperimentRun, RunSummary, StepStatus } from '#domain/experiment/experiment.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
 
 /** The output of `jetlab experiment list`: the experiments, and the earlier runs. */
 export function experimentLines(

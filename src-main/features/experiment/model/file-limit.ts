@@ -1,4 +1,4 @@
-import type { FileLimit } from '#domain/text/file-limit.ts';
+import type { FileLimit } from '#basics/text/file-limit.ts';
 
 export const EXPERIMENT_FILE: FileLimit = {
   maxBytes: 200_000,

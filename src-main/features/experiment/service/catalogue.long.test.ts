@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
+import { DEFAULT_SIZE, NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { ExperimentFile } from '#broker/experiment/model/experiment-file.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { findFirstPortForAnyShape, until } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
-import { DEFAULT_SIZE, NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 import { needsOf } from './experiment-files.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
 

@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { INVARIANTS } from '#broker/experiment/check/registry.ts';
+import { isMemberStep } from '#broker/experiment/model/experiment-file.ts';
 import { TEST_ENTRIES } from '#core/testing/test-core.ts';
-import { isMemberStep } from '#domain/experiment/experiment-file.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
 
 const dir = TEST_ENTRIES.catalogue;

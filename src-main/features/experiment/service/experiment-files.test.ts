@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { temporaryFolder } from '#broker/provision/testing/stand-in.ts';
+import { temporaryFolder } from '#broker/cluster/provision/testing/stand-in.ts';
 import { ExperimentFiles } from './experiment-files.ts';
 
 const catalogue = join(import.meta.dirname, '../../../../resources/experiments');

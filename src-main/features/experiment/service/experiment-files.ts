@@ -1,5 +1,5 @@
-import { isMemberStep, type ExperimentFile } from '#domain/experiment/experiment-file.ts';
-import type { ExperimentEntry, LabNeed } from '#domain/experiment/experiment.ts';
+import { isMemberStep, type ExperimentFile } from '#broker/experiment/model/experiment-file.ts';
+import type { ExperimentEntry, LabNeed } from '#broker/experiment/model/experiment.ts';
 import { recordingError } from '#features/recording/model/errors.ts';
 import { YamlStore, type StoreEntry } from '#platform/workspace/files/yaml/yaml-store.ts';
 import { parseExperiment } from './file/parse-experiment.ts';

@@ -1,5 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { cpus } from 'node:os';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { NAMED_SHAPES, sitesOf } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { restoreSize } from '#broker/cluster/member/index.ts';
+import { mapNodeNames } from '#broker/cluster/member/model/map-node-names.ts';
 import {
   ExperimentRunner,
   faultAimsOf,
@@ -8,20 +13,15 @@ import {
   RunTracker,
   scheduleOf,
 } from '#broker/experiment/index.ts';
-import { restoreSize } from '#broker/member/index.ts';
-import type { CoreServices } from '#core/feature.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { experimentError } from '#domain/experiment/errors.ts';
-import { isMemberStep, type ExperimentFile } from '#domain/experiment/experiment-file.ts';
+import { experimentError } from '#broker/experiment/model/errors.ts';
+import { isMemberStep, type ExperimentFile } from '#broker/experiment/model/experiment-file.ts';
 import {
   type ExperimentEntry,
   type ExperimentRun,
   type ExperimentStatus,
   type RunSummary,
-} from '#domain/experiment/experiment.ts';
-import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { mapNodeNames } from '#domain/member/map-node-names.ts';
+} from '#broker/experiment/model/experiment.ts';
+import type { CoreServices } from '#core/feature.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { ServerVersions } from '#features/cluster/service/server-versions.ts';
 import type { InputOf } from '#features/contracts.ts';

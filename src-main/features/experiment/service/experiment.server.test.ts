@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
 import { verifyReport } from '#broker/experiment/index.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
 
 const lab = forAllTests(() => TestCore.ready());
 

@@ -1,14 +1,14 @@
-import { userLogin } from '#broker/config/index.ts';
+import { LAB_ACCOUNT } from '#broker/cluster/access/model/access.ts';
+import { guestName, withGuests } from '#broker/cluster/access/model/guests.ts';
+import { userLogin } from '#broker/cluster/config/index.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
+import { memberError } from '#broker/cluster/member/model/errors.ts';
+import { describeHarm, formatChange } from '#broker/cluster/member/model/format.ts';
+import { NodeMonitor } from '#broker/cluster/monitor/index.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
 import type { ExperimentContext, ContextEvent } from '#broker/experiment/index.ts';
-import { NodeMonitor } from '#broker/monitor/index.ts';
 import type { CoreServices } from '#core/feature.ts';
-import { LAB_ACCOUNT } from '#domain/access/access.ts';
-import { guestName, withGuests } from '#domain/access/guests.ts';
-import type { Advisory } from '#domain/lab/advisory.ts';
-import { labError } from '#domain/lab/errors.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
-import { memberError } from '#domain/member/errors.ts';
-import { describeHarm, formatChange } from '#domain/member/format.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 
 /** An experiment's access to the running lab. Call `close` after the experiment has ended. */

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { NO_GUESTS } from '#domain/access/guests.ts';
+import { NO_GUESTS } from '#broker/cluster/access/model/guests.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 

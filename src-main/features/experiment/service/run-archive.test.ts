@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { RunArchive } from './run-archive.ts';
 
 const runOf = (runId: string) => ({ runId, number: 1, bands: [] }) as unknown as ExperimentRun;

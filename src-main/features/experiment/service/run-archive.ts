@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { unwritable, writeWhole } from '#broker/files/index.ts';
-import { ExperimentRun, type RunSummary } from '#domain/experiment/experiment.ts';
+import { unwritable, writeWhole } from '#basics/node/files/index.ts';
+import { ExperimentRun, type RunSummary } from '#broker/experiment/model/experiment.ts';
 import { recordingError } from '#features/recording/model/errors.ts';
 
 /** How many runs a list shows. Older ones stay on the disk. */

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { isAlive } from '#features/cluster/cli/processes.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';
 

@@ -1,7 +1,7 @@
 import { Command } from 'commander';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { FaultRecipe, LinkAim, NodeAim } from '#domain/lab/fault.ts';
+import type { FaultRecipe, LinkAim, NodeAim } from '#broker/cluster/fault/model/fault.ts';
 import { writeFaultCommand } from '../model/fault-command.ts';
 import { readRecipe, withFaultOptions } from './fault.ts';
 

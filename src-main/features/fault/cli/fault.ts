@@ -1,19 +1,19 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { LONGEST_BOUND_MS } from '#broker/cluster/fault/model/fault-bound.ts';
+import { faultError } from '#broker/cluster/fault/model/fault-errors.ts';
+import { FaultRecipe, type Injection } from '#broker/cluster/fault/model/fault.ts';
+import { MAX_HITS, Refusal } from '#broker/cluster/fault/model/trip.ts';
 import { integer, millis, parsedBy } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, waitFor, withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { LONGEST_BOUND_MS } from '#domain/lab/fault-bound.ts';
-import { faultError } from '#domain/lab/fault-errors.ts';
-import { FaultRecipe, type Injection } from '#domain/lab/fault.ts';
-import { MAX_HITS, Refusal } from '#domain/program/trip.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
 import { NODE_HELP } from '#features/cluster/cli/node-of.ts';
 import { describeReadFault, type FaultOptions } from '../model/fault-command.ts';
 import { clearedLines, injectionLines, injectionTable, proofLine } from './format.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /**
  * How long to wait for the proof of a fault. The slowest proof is that of a rolling restart, which waits for three

@@ -1,7 +1,7 @@
+import { formatClockMs, formatLength } from '#basics/text/elapsed.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
 
 /** Formats a fault and when it ends. */
 export function injectionLines(injection: Injection): string[] {

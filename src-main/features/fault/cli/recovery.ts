@@ -1,8 +1,8 @@
 import type { Command } from 'commander';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { table } from '#cli/format/table.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import type { RegionCopy } from '../model/region-copies.ts';
 
 /** Defines `jetlab recovery`, whose subcommands work on a stream that has a copy in another region of the lab. */

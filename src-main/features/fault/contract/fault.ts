@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { LONGEST_BOUND_MS } from '#domain/lab/fault-bound.ts';
-import { FaultRecipe, Injection, NodeAim } from '#domain/lab/fault.ts';
-import { NodeName } from '#domain/lab/node.ts';
+import { LONGEST_BOUND_MS } from '#broker/cluster/fault/model/fault-bound.ts';
+import { FaultRecipe, Injection, NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 const nothing = z.null();

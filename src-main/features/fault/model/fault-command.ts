@@ -1,6 +1,6 @@
-import { DEFAULT_BOUND_MS } from '#domain/lab/fault-bound.ts';
-import type { FaultRecipe, LinkAim, NodeAim } from '#domain/lab/fault.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
+import { DEFAULT_BOUND_MS } from '#broker/cluster/fault/model/fault-bound.ts';
+import type { FaultRecipe, LinkAim, NodeAim } from '#broker/cluster/fault/model/fault.ts';
 import { cutAt, readAim, readGroup } from '#features/cluster/model/read-aim.ts';
 
 /** The options of `jetlab fault add` that are not part of the fault's recipe. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { SiteName, type LabSite } from '#domain/lab/lab-shape.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { SiteName, type LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
 
 /** A stream in the region `from`, and its copy for disaster recovery in the region `to`. */
 export const RegionCopy = z.object({

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import type { Injection } from '#domain/lab/fault.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { FaultRecords } from './fault-records.ts';
 

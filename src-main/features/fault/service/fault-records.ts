@@ -1,5 +1,5 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
 import { FAULTS_KEY } from './store-keys.ts';
 

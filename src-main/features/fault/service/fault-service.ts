@@ -1,9 +1,9 @@
-import { ClusterContext, FaultInjector } from '#broker/fault/index.ts';
-import { Emitter } from '#domain/emitter.ts';
-import { labError } from '#domain/lab/errors.ts';
-import { faultError } from '#domain/lab/fault-errors.ts';
-import type { FaultRecipe, Injection, NodeAim } from '#domain/lab/fault.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
+import { Emitter } from '#basics/emitter.ts';
+import { ClusterContext, FaultInjector } from '#broker/cluster/fault/index.ts';
+import { faultError } from '#broker/cluster/fault/model/fault-errors.ts';
+import type { FaultRecipe, Injection, NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { stepDown } from '#features/cluster/service/step-down.ts';

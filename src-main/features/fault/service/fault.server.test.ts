@@ -1,9 +1,9 @@
 import { afterEach, beforeAll, describe, expect, test } from 'vitest';
+import type { Injection, NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import type { Injection, NodeAim } from '#domain/lab/fault.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 

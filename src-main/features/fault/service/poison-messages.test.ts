@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import type { FaultProof, Injection } from '#broker/cluster/fault/model/fault.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import type { FaultProof, Injection } from '#domain/lab/fault.ts';
 import { AppLog } from '#platform/workspace/app-log.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { PoisonMessages } from './poison-messages.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import type { ClusterContext, MarkedMessage } from '#broker/fault/index.ts';
-import type { Injection } from '#domain/lab/fault.ts';
+import type { ClusterContext, MarkedMessage } from '#broker/cluster/fault/index.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { untilApiAnswers } from '#features/cluster/service/api-answers.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { AppLog } from '#platform/workspace/app-log.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { Injection } from '#domain/lab/fault.ts';
-import { NodeName } from '#domain/lab/node.ts';
+import { Injection } from '#broker/cluster/fault/model/fault.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 /** Poison messages that Jetlab must delete. */
 export const POISON_MESSAGES_KEY = {

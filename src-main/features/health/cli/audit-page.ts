@@ -1,5 +1,5 @@
-import { html, htmlPage, type Markup } from '#broker/page/index.ts';
-import { markdownCell } from '#domain/text/markdown.ts';
+import { html, htmlPage, type Markup } from '#basics/page/index.ts';
+import { markdownCell } from '#basics/text/markdown.ts';
 import { nameOfAsset } from '#features/diagnosis/model/asset.ts';
 import type { ShownRemedy } from '#features/diagnosis/model/for-target.ts';
 import { CHECKS } from '../model/checks/index.ts';

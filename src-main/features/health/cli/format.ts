@@ -1,6 +1,6 @@
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { remedyLines } from '#features/diagnosis/cli/format-remedy.ts';
 import { nameOfAsset } from '#features/diagnosis/model/asset.ts';
 import { describeChecks, describeDetail, uncheckedByReason, type ShownReport } from '../model/report.ts';

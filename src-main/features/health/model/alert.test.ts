@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { KILLED, sampleLab, sampleNode } from '#domain/lab/testing/samples.ts';
+import { KILLED, sampleLab, sampleNode } from '#broker/cluster/lab/model/testing/samples.ts';
 import { disruptionsOf, alertOf, followReport, isOnPurpose, type AlertTracker } from './alert.ts';
 import { sampleFinding } from './testing/sample-finding.ts';
 

@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { Asset } from '#features/diagnosis/model/asset.ts';
 import { EVERYTHING, HealthFinding, keyOf, assetKey, type HealthReport } from './report.ts';
 

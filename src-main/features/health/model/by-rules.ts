@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { GIVEN_UP } from '#features/consumer/model/given-up.ts';
 import type { ConsumerCase } from '#features/diagnosis/model/consumer/case.ts';
 import { caseOfReport } from '#features/diagnosis/model/consumer/from-counters.ts';

@@ -1,5 +1,5 @@
-import { found, notChecked, type CheckResult, type Figure, type RuledOut } from '#domain/check-result.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { found, notChecked, type CheckResult, type Figure, type RuledOut } from '#basics/check/check-result.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import type { Check } from './check.ts';
 

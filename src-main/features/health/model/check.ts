@@ -1,4 +1,4 @@
-import { notChecked, ruledOut, type Figures, type NotChecked, type RuledOut } from '#domain/check-result.ts';
+import { notChecked, ruledOut, type Figures, type NotChecked, type RuledOut } from '#basics/check/check-result.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import type { Trouble } from '#features/diagnosis/model/trouble.ts';

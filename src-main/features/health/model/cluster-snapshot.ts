@@ -1,10 +1,10 @@
 import { z } from 'zod';
-import { StreamActivity } from '#domain/call/activity.ts';
-import { LogOverview } from '#domain/call/call-log.ts';
-import { NodeState } from '#domain/lab/node.ts';
-import { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
-import { Jsz } from '#domain/monitor/jsz.ts';
-import { Varz } from '#domain/monitor/varz.ts';
+import { NodeState } from '#broker/cluster/lab/model/node.ts';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
+import { Varz } from '#broker/cluster/monitor/model/varz.ts';
+import { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
+import { StreamActivity } from '#broker/observe/call/model/activity.ts';
+import { LogOverview } from '#broker/observe/call/model/call-log.ts';
 import { UnusedChunks } from '#features/object/model/unused-chunks.ts';
 import { HealthFinding } from './report.ts';
 

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'picture-unreadable': (d: { name: string; reason: string }) => ({
@@ -10,7 +10,7 @@ const catalogue = {
 /** Creates an error about health checks. */
 export const healthError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     health: typeof catalogue;
   }

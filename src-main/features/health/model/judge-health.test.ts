@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Varz } from '#domain/monitor/varz.ts';
+import { Varz } from '#broker/cluster/monitor/model/varz.ts';
 import type { ClusterSnapshot } from './cluster-snapshot.ts';
 import { judgeHealth } from './judge-health.ts';
 

@@ -1,4 +1,4 @@
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Remedy } from '#features/diagnosis/model/finding.ts';

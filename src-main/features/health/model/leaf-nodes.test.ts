@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Jsz } from '#domain/monitor/jsz.ts';
-import { Varz } from '#domain/monitor/varz.ts';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
+import { Varz } from '#broker/cluster/monitor/model/varz.ts';
 import type { ClusterSnapshot } from './cluster-snapshot.ts';
 import { judgeHealth } from './judge-health.ts';
 

@@ -1,6 +1,6 @@
-import { MAX_NODES } from '#domain/lab/lab-members.ts';
-import { removeServer } from '#domain/member/requests.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { MAX_NODES } from '#broker/cluster/member/model/lab-members.ts';
+import { removeServer } from '#broker/cluster/member/model/requests.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
 import type { Remedy } from '#features/diagnosis/model/finding.ts';
 import { action, advice, command } from '#features/diagnosis/model/format.ts';

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
+import { Varz } from '#broker/cluster/monitor/model/varz.ts';
 import { caseCount } from '#broker/testing/case-count.ts';
-import { Jsz } from '#domain/monitor/jsz.ts';
-import { Varz } from '#domain/monitor/varz.ts';
 import { systemGroups } from '#features/target/service/system-groups.ts';
 import type { ClusterSnapshot, NodeSnapshot } from './cluster-snapshot.ts';
 import { judgeHealth } from './judge-health.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { CheckResult } from '#domain/check-result.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { CheckResult } from '#basics/check/check-result.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { Asset, nameOfAsset } from '#features/diagnosis/model/asset.ts';
 import { Finding } from '#features/diagnosis/model/finding.ts';
 import type { Shown } from '#features/diagnosis/model/for-target.ts';

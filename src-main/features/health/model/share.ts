@@ -1,4 +1,4 @@
-import { formatPercent } from '#domain/text/count.ts';
+import { formatPercent } from '#basics/text/count.ts';
 import type { Remedy } from '#features/diagnosis/model/finding.ts';
 import { NEAR } from '#features/diagnosis/model/storage-full.ts';
 import { passes, type Judgement } from './check.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ClusterSnapshot } from './cluster-snapshot.ts';
 import { healthError } from './errors.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 const FORMAT = 'jetlab-health-picture';
 const VERSION = 1;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
 import { Asset } from '#features/diagnosis/model/asset.ts';
 import { keyOf, type HealthFinding } from './report.ts';
 

@@ -1,6 +1,6 @@
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { ConsumerDetail, StreamDetail } from '#broker/cluster/monitor/model/jsz.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import type { Group, NodeSnapshot, ClusterSnapshot } from './cluster-snapshot.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Connection, ConnectionId } from '#domain/connection/connection.ts';
-import type { LabSummary } from '#domain/lab/lab.ts';
-import { sampleLab } from '#domain/lab/testing/samples.ts';
+import type { Connection, ConnectionId } from '#basics/nats/connection.ts';
+import type { LabSummary } from '#broker/cluster/lab/model/lab.ts';
+import { sampleLab } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { Settings } from '#features/settings/model/settings.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { createPartOfHost } from '#platform/rpc/create-host.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Connection, ConnectionId } from '#domain/connection/connection.ts';
-import type { LabSnapshot, LabSummary } from '#domain/lab/lab.ts';
+import type { Connection, ConnectionId } from '#basics/nats/connection.ts';
+import type { LabSnapshot, LabSummary } from '#broker/cluster/lab/model/lab.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served, type ValueSource } from '#platform/rpc/serve.ts';

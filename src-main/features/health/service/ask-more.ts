@@ -1,6 +1,6 @@
-import type { NodeMonitor, Varz } from '#broker/monitor/index.ts';
-import type { StreamActivity } from '#domain/call/activity.ts';
-import { firstOfEachKind } from '#domain/text/first-of-kind.ts';
+import { firstOfEachKind } from '#basics/text/first-of-kind.ts';
+import type { NodeMonitor, Varz } from '#broker/cluster/monitor/index.ts';
+import type { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import { lifetimeOf, readActivity } from '#features/diagnosis/service/read-calls.ts';
 import { holdings } from '#features/target/service/node-answers.ts';
 import type { Target } from '#features/target/service/target.ts';

@@ -1,8 +1,8 @@
-import { notChecked, toFigures } from '#domain/check-result.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { labError } from '#domain/lab/errors.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { notChecked, toFigures } from '#basics/check/check-result.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';

@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import { pollAfterMs } from '#broker/monitor/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { pollAfterMs } from '#broker/cluster/monitor/index.ts';
 import type { Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
 import { LASTING_MS } from '#features/diagnosis/model/watch-time.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
 import { whoOf } from '#features/diagnosis/model/format.ts';
 import { RANK, ranked } from '#features/diagnosis/model/ranking.ts';
 import { diagnoseStream } from '#features/diagnosis/model/stream/diagnose-stream.ts';

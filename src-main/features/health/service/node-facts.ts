@@ -1,4 +1,4 @@
-import { notChecked } from '#domain/check-result.ts';
+import { notChecked } from '#basics/check/check-result.ts';
 import { changeFacts } from '#features/diagnosis/model/background.ts';
 import type { Verdict } from '#features/diagnosis/model/finding.ts';
 import { RECENT_MS } from '#features/diagnosis/service/changes/recent-changes.ts';

@@ -1,6 +1,6 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import { Jsz, type NodeMonitor, type StreamDetail } from '#broker/monitor/index.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import { Jsz, type NodeMonitor, type StreamDetail } from '#broker/cluster/monitor/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { findStreams, type FoundStreams } from '#features/target/service/find-streams.ts';
 import { groupOf, silentGroup, untoldGroups } from '#features/target/service/group-of.ts';
 import { detailsOf } from '#features/target/service/remote-poller.ts';

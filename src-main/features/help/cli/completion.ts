@@ -1,9 +1,9 @@
 import { homedir } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import type { Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Cli } from '#cli/cli.ts';
 import { facts } from '#cli/format/table.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import { LINE_VARIABLE, SCRIPTS, SET_UP, SHELLS, type Shell } from '../model/shell-scripts.ts';
 import { typedWords } from '../model/typed-words.ts';
 import { candidatesAt } from './candidates.ts';

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import type { Cli } from '#cli/cli.ts';
-import { nearestName } from '#domain/text/nearest-name.ts';
 import { valuesOf } from './candidates.ts';
 import { namesOf } from './names.ts';
 

@@ -1,12 +1,12 @@
 import { Option, type Command } from 'commander';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatDateAndClock, formatUptime } from '#basics/text/elapsed.ts';
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
 import { explainArguments, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { isNodeName } from '#domain/lab/node-name.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatDateAndClock, formatUptime } from '#domain/text/elapsed.ts';
 import { groupId } from '#features/target/cli/group-id.ts';
 import { nodeAsset, parseAssetId } from '../model/asset.ts';
 import type { ChangeReport } from '../model/change.ts';

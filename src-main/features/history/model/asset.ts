@@ -1,4 +1,4 @@
-import { parseGroupId } from '#domain/lab/raft-view.ts';
+import { parseGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 
 export type AssetKind = 'stream' | 'consumer' | 'node';
 

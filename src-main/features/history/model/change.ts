@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Actor } from '#domain/lab/node.ts';
+import { Actor } from '#broker/cluster/lab/model/node.ts';
 
 /** A change that Jetlab found by comparing two samples of the cluster. */
 export const SeenChange = z.object({

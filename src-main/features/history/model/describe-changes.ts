@@ -1,7 +1,7 @@
-import type { ConfigField } from '#domain/config/config-field.ts';
-import { operationOfEvent } from '#domain/lab/node-operations.ts';
-import { parseGroupId } from '#domain/lab/raft-view.ts';
-import { formatClock, formatDateAndClock, formatLength } from '#domain/text/elapsed.ts';
+import type { ConfigField } from '#basics/nats/config-field.ts';
+import { formatClock, formatDateAndClock, formatLength } from '#basics/text/elapsed.ts';
+import { operationOfEvent } from '#broker/cluster/lab/model/node-operations.ts';
+import { parseGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { consumerFields } from '#features/config/model/consumer/index.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
 import { streamFields } from '#features/config/model/stream/index.ts';

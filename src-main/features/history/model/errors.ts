@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'history-unknown': (d: { thing: string }) => ({
@@ -10,7 +10,7 @@ const catalogue = {
 /** Creates an error about the history. */
 export const historyError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     history: typeof catalogue;
   }

@@ -1,5 +1,5 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatPercent } from '#domain/text/count.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatPercent } from '#basics/text/count.ts';
 import type { AssetKind } from './asset.ts';
 
 /** Describes one metric of a stream, consumer or node that Jetlab records over time, such as the publish rate. */

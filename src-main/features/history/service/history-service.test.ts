@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { Jsz } from '#domain/monitor/jsz.ts';
 import { openDatabase } from '#platform/workspace/database.ts';
 import { HistoryService } from './history-service.ts';
 import { HistoryStore } from './history-store.ts';

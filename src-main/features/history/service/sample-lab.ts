@@ -1,6 +1,6 @@
-import type { NodeName, NodeSnapshot, NodeState } from '#domain/lab/node.ts';
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { NodeName, NodeSnapshot, NodeState } from '#broker/cluster/lab/model/node.ts';
+import { consumerGroupId, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { nodeAsset } from '../model/asset.ts';
 import type { Reported } from '../model/figures.ts';

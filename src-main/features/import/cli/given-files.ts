@@ -1,7 +1,7 @@
 import { opendirSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
+import { DESIGN_FILE } from '#basics/text/file-limit.ts';
 import { readBytes } from '#cli/text-file.ts';
-import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import {
   isToolEntry,
   MAX_BYTES,

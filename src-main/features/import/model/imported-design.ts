@@ -1,4 +1,4 @@
-import type { TextProblem } from '#domain/yaml/read-yaml.ts';
+import type { TextProblem } from '#basics/yaml/read-yaml.ts';
 import { consumerFilters, emptyDesign, streamSubjects, type Design } from '#features/design/model/document.ts';
 import { leavesOut } from '#features/design/model/text/read-design.ts';
 import type { ReadColumn } from './formats/table/column-uses.ts';

@@ -1,9 +1,9 @@
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import { formatClockMs } from '#basics/text/elapsed.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { formatClockMs } from '#domain/text/elapsed.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { ttlText } from '#features/message/model/ttl.ts';
 import { formatWritten } from '../model/format-written.ts';

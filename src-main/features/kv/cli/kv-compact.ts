@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { parsedBy } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { parseDuration } from '#domain/text/duration.ts';
 import { jobOver } from '../contract/job-over.ts';
 import { jobLines } from './format.ts';
 

@@ -1,4 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmDeletion, requireLossConfirmed, lossOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
@@ -6,7 +7,6 @@ import type { Style } from '#cli/format/style.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
 import { chosenConnection, openRegistry } from '#cli/local-connections.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { jobOver } from '../contract/job-over.ts';
 import { uploadText } from '../contract/upload.ts';

@@ -1,10 +1,10 @@
 import { Option, type Command } from 'commander';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { followUntil } from '#cli/follow-until.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
 import { OutputFile, type FileKind } from '#cli/output-file.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { prepareMasks } from '#features/message/cli/prepare-masks.ts';
 import { describeMasked, WITH_SECRETS } from '#features/message/model/masked-secrets.ts';
 import { EXPORT_FORMATS } from '../model/import-format.ts';

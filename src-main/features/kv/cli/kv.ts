@@ -1,4 +1,7 @@
 import { Option, type Command } from 'commander';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { integer, parsedBy } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmDeletion, confirmOption } from '#cli/confirm-loss.ts';
@@ -6,9 +9,6 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { followUntil, problemHandler } from '#cli/follow-until.ts';
 import { refreshLists, valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { readBytes } from '#cli/text-file.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { parseDuration } from '#domain/text/duration.ts';
 import { withoutUntoldFigures } from '#features/bucket/model/untold-figures.ts';
 import type { ItemOf } from '#features/contracts.ts';
 import { remarkMisfit } from '#features/message/cli/remark-misfit.ts';

@@ -1,5 +1,5 @@
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Cli } from '#cli/cli.ts';
-import { isJetlabError } from '#domain/errors.ts';
 
 const UNANSWERED = ['no-leader', 'no-quorum', 'stream-offline', 'server-timeout', 'not-permitted'];
 

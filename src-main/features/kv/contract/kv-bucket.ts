@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { KeyCounts } from '../model/key-counts.ts';
 import { KvBucketName, KvBucketSummary } from '../model/kv-bucket.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
 import { command, feed, topic } from '#platform/protocol/contract.ts';
 import { KvBucketName as bucket } from '../model/kv-bucket.ts';
 import {

@@ -1,5 +1,5 @@
-import { defineErrors } from '#domain/errors.ts';
-import { fullBucketAdvice } from '#domain/kv/full-bucket.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
+import { fullBucketAdvice } from '#basics/nats/full-bucket.ts';
 
 const catalogue = {
   'bucket-exists': (d: { bucket: string; differences: string[] }) => ({
@@ -75,7 +75,7 @@ const catalogue = {
 /** Creates an error about key-value buckets. */
 export const kvError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     kv: typeof catalogue;
   }

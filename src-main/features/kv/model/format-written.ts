@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { KvJob } from './kv-bulk.ts';
 
 /** Says what a job has written: "1 stored, 2 deleted". */

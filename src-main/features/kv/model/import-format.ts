@@ -1,5 +1,5 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import type { FileLimit } from '#domain/text/file-limit.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import type { FileLimit } from '#basics/text/file-limit.ts';
 import { kvError } from './errors.ts';
 
 export const EXPORT_FORMATS = ['json', 'ndjson', 'yaml', 'env'] as const;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { KvBucketDraft } from './kv-config.ts';
 
 export const KvBucketName = z.string().min(1).max(252);

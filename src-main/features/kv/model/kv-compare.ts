@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
 import { KvBucketName as bucket } from './kv-bucket.ts';
 import { KvImportFormat } from './kv-bulk.ts';
 import { KvKey as key } from './kv-entry.ts';

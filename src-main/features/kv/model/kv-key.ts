@@ -1,5 +1,5 @@
-import { checkSubject, describeSubjectProblem, halfWildcard } from '#domain/subject/subject.ts';
-import { plainName } from '#domain/text/plain-name.ts';
+import { checkSubject, describeSubjectProblem, halfWildcard } from '#basics/subject/subject.ts';
+import { plainName } from '#basics/text/plain-name.ts';
 import { BUCKET_NAME } from '#features/bucket/model/bucket-name.ts';
 
 /**

@@ -1,6 +1,6 @@
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { advice, error, type BucketKind, type BucketCheckContext } from '#features/bucket/model/bucket-kind.ts';
 import { checkBucketName } from '#features/bucket/model/bucket-name.ts';
 import { kvStreamConfig, newKvDraft, type KvBucketDraft } from './kv-config.ts';

@@ -1,6 +1,6 @@
-import { isJetlabError } from '#domain/errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
 import type { KvBucketSummary } from '../model/kv-bucket.ts';

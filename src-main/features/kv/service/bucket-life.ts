@@ -1,8 +1,8 @@
-import { isJetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { bucketChanges, updatedStream } from '#features/bucket/model/bucket-changes.ts';
 import { checkBucket } from '#features/bucket/model/check-bucket.ts';
 import { requireMetaQuorum } from '#features/stream/service/meta-quorum.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { readFromLeader } from '#features/bucket/service/read-message.ts';
 import type { KvCopyPlan, KvImportPlan } from '../model/kv-bulk.ts';
 import { checkKey } from '../model/kv-key.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { readFromLeader, type StoredMessage } from '#features/bucket/service/read-message.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { deleteEntry } from './delete-entry.ts';

@@ -1,5 +1,5 @@
-import { hasWildcard } from '#domain/subject/subject.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { ActionListener } from '#features/event/service/with-timeline.ts';
 import type { KnownSecrets } from '#features/message/service/secret-values.ts';

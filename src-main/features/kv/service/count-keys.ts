@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { KeyCounts } from '../model/key-counts.ts';

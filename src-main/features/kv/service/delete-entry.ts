@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { readFromLeader, type StoredMessage } from '#features/bucket/service/read-message.ts';
 import { kvError } from '../model/errors.ts';
 import type { KvExpect } from '../model/kv-entry.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError, type JetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { EXPECTED_REVISION, storeAcked, type Write } from '#features/bucket/service/acked-write.ts';
 import {
   readDirect,

@@ -1,6 +1,6 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { fullBucketAdvice } from '#domain/kv/full-bucket.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { fullBucketAdvice } from '#basics/nats/full-bucket.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
 import type { BucketInfo } from './bucket-info.ts';

@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { ItemOf } from '#features/contracts.ts';
 import type { ReadMessage } from '#features/message/service/ordered-reader.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError, type JetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { readDirectBatch } from '#features/bucket/service/read-message.ts';
 import { OrderedReader, type ReadMessage } from '#features/message/service/ordered-reader.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import type { NodeName } from '#domain/lab/node.ts';
 import { newKvDraft } from '../model/kv-config.ts';
 
 const lab = forAllTests(() => TestCore.ready());

@@ -1,9 +1,9 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { listBuckets } from '#features/bucket/service/bucket-figures.ts';
 import { BucketTracker } from '#features/bucket/service/bucket-tracker.ts';
 import type { OutputOf } from '#features/contracts.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { readFromLeader } from '#features/bucket/service/read-message.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { writeSubject, type BucketInfo } from './bucket-info.ts';

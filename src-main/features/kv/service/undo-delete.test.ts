@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { newKvDraft } from '../model/kv-config.ts';
 import { bucketInfoOf } from './bucket-info.ts';

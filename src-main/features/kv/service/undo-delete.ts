@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { putEntry, type KeyTools } from './entries.ts';

@@ -1,7 +1,7 @@
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import { contentsOf, describeLacks } from '../model/contents.ts';
 

@@ -1,12 +1,18 @@
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import {
+  JoinedShape,
+  LabSize,
+  NAMED_SHAPES,
+  formatShape,
+  type PlainShape,
+} from '#broker/cluster/lab/model/lab-shape.ts';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { JoinedShape, LabSize, NAMED_SHAPES, formatShape, type PlainShape } from '#domain/lab/lab-shape.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { describeResized } from '../model/resized.ts';
 
 const HELP = `

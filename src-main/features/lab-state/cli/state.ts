@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
 import type { Cli } from '#cli/cli.ts';
 import { lossOption } from '#cli/confirm-loss.ts';
 import { restarting } from '#cli/confirm-stop.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { describeKept } from '../model/contents.ts';
 import { labStateError } from '../model/errors.ts';

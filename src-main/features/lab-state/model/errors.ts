@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'lab-busy': (d: { action: string; what: string }) => ({
@@ -39,7 +39,7 @@ const catalogue = {
 /** Creates an error about saved states. */
 export const labStateError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     labState: typeof catalogue;
   }

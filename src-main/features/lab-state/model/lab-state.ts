@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { LabShape } from '#domain/lab/lab-shape.ts';
-import { Persistence } from '#domain/lab/lab.ts';
+import { LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import { Persistence } from '#broker/cluster/lab/model/lab.ts';
 
 export const LabStateId = z.string().regex(/^[a-z0-9-]{1,64}$/);
 /** The name of a saved state, which must be unique. */

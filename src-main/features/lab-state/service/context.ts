@@ -1,4 +1,4 @@
-import type { Actor } from '#domain/lab/node.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { Host } from '#features/contracts.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';

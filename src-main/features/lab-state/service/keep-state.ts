@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { formatShape } from '#domain/lab/lab-shape.ts';
-import type { Persistence } from '#domain/lab/lab.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import { formatShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Persistence } from '#broker/cluster/lab/model/lab.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { TimelineAction } from '#features/event/service/with-timeline.ts';
 import type { LabState } from '../model/lab-state.ts';
 import type { LabStateContext } from './context.ts';

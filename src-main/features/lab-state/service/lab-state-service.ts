@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Actor } from '#domain/lab/node.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import { NO_LISTENER, type LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { removeFolder } from '#features/cluster/service/storage.ts';

@@ -3,10 +3,10 @@ import { rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
+import { NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 import { makeStream, publish, textsOf } from './testing/lab-content.ts';
 
 test('restores the state that was kept before a restore, and deletes a removed state', async () => {

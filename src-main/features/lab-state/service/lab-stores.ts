@@ -1,10 +1,10 @@
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { JetlabError } from '#domain/errors.ts';
-import { nodesOf } from '#domain/lab/lab-shape.ts';
-import type { Persistence } from '#domain/lab/lab.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { nodesOf } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Persistence } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { measureFolder } from '#features/cluster/service/storage.ts';
 import { RESERVED_BYTES } from '#platform/workspace/disk-space.ts';

@@ -1,8 +1,8 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
-import { fittedStream, type LabShape } from '#domain/lab/lab-shape.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { fittedStream, type LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import { originsFirst } from '#features/stream/model/origins-first.ts';
 import { losesSourcePositions } from '#features/stream/model/source-position.ts';

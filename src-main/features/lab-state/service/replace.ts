@@ -1,10 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { OPEN_ACCESS } from '#domain/access/lab-access.ts';
-import { nodesOf } from '#domain/lab/lab-shape.ts';
-import type { Persistence } from '#domain/lab/lab.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { OPEN_ACCESS } from '#broker/cluster/access/model/lab-access.ts';
+import { nodesOf } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Persistence } from '#broker/cluster/lab/model/lab.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { CURRENT_STATE_KEY } from '#features/cluster/service/store-keys.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';

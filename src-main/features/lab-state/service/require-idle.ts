@@ -1,4 +1,4 @@
-import { formatChange } from '#domain/member/format.ts';
+import { formatChange } from '#broker/cluster/member/model/format.ts';
 import type { Host, TopicName, ValueOf } from '#features/contracts.ts';
 import { labStateError } from '../model/errors.ts';
 

@@ -1,4 +1,4 @@
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
 

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { untilReplicated } from '#broker/member/index.ts';
-import { LAB_ACCOUNT } from '#domain/access/access.ts';
-import { maxReplicas, nodesOf, formatShape, type LabShape } from '#domain/lab/lab-shape.ts';
-import type { Actor } from '#domain/lab/node.ts';
+import { LAB_ACCOUNT } from '#broker/cluster/access/model/access.ts';
+import { maxReplicas, nodesOf, formatShape, type LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { untilReplicated } from '#broker/cluster/member/index.ts';
 import { inAccount } from '#features/cluster/service/in-account.ts';
 import { requireMemory } from '#features/cluster/service/require-memory.ts';
 import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { OPEN_ACCESS, shownAccess } from '#domain/access/lab-access.ts';
-import { DEFAULT_SIZE, maxReplicas, nodesOf } from '#domain/lab/lab-shape.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
-import { formatLimits } from '#domain/limits/limit-text.ts';
+import { OPEN_ACCESS, shownAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { DEFAULT_SIZE, maxReplicas, nodesOf } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { formatLimits } from '#broker/cluster/limits/model/limit-text.ts';
+import { DEFAULT_VERSIONS } from '#broker/cluster/server/model/server-version.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import type { LabState } from '../model/lab-state.ts';

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { Actor } from '#domain/lab/node.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import { measureFolder } from '#features/cluster/service/storage.ts';
 import { CURRENT_STATE_KEY } from '#features/cluster/service/store-keys.ts';
 import type { InputOf } from '#features/contracts.ts';

@@ -2,10 +2,10 @@ import { existsSync, mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { mkdir, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { move } from '#broker/files/index.ts';
-import { LabAccess } from '#domain/access/lab-access.ts';
-import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
-import { LabVersions } from '#domain/lab/server-version.ts';
+import { move } from '#basics/node/files/index.ts';
+import { LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { PlannedMapping, PlannedRole } from '#broker/cluster/access/model/roles.ts';
+import { LabVersions } from '#broker/cluster/server/model/server-version.ts';
 import { labStateError } from '../model/errors.ts';
 import { LabState } from '../model/lab-state.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { DEFAULT_VERSIONS } from '#broker/cluster/server/model/server-version.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import { makeMoves, SwapJournal, type Swap } from './swap.ts';
 
 const NODES = ['n1', 'n2', 'n3'];

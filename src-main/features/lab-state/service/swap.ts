@@ -2,11 +2,11 @@ import { existsSync, readFileSync } from 'node:fs';
 import { mkdir, rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { z } from 'zod';
-import { move } from '#broker/files/index.ts';
-import { LabAccess } from '#domain/access/lab-access.ts';
-import { DEFAULT_SIZE, LabShape } from '#domain/lab/lab-shape.ts';
-import { Persistence } from '#domain/lab/lab.ts';
-import { DEFAULT_VERSIONS, LabVersions } from '#domain/lab/server-version.ts';
+import { move } from '#basics/node/files/index.ts';
+import { LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { DEFAULT_SIZE, LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import { Persistence } from '#broker/cluster/lab/model/lab.ts';
+import { DEFAULT_VERSIONS, LabVersions } from '#broker/cluster/server/model/server-version.ts';
 import { CurrentState } from '#features/cluster/model/current-state.ts';
 import { KeptState, StateAccount, writeWhole } from './saved-state-store.ts';
 

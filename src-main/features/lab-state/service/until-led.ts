@@ -1,4 +1,4 @@
-import { META_GROUP, streamGroupId } from '#domain/lab/raft-view.ts';
+import { META_GROUP, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { Host } from '#features/contracts.ts';
 import { whenTopic } from '#platform/protocol/when-topic.ts';
 

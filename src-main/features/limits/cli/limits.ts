@@ -1,10 +1,5 @@
 import type { Command } from 'commander';
-import { withSecret } from '#cli/ask-secret.ts';
-import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
-import { table } from '#cli/format/table.ts';
-import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { chosenConnection } from '#cli/local-connections.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import {
   formatOrigin,
   LIMIT_FIELDS,
@@ -14,9 +9,14 @@ import {
   writeLimit,
   writeLimits,
   type WrittenLimits,
-} from '#domain/limits/limit-text.ts';
-import type { LabLimits, LimitName, LimitOrigin, Limits } from '#domain/limits/limits.ts';
-import { natsError } from '#domain/nats-errors.ts';
+} from '#broker/cluster/limits/model/limit-text.ts';
+import type { LabLimits, LimitName, LimitOrigin, Limits } from '#broker/cluster/limits/model/limits.ts';
+import { withSecret } from '#cli/ask-secret.ts';
+import type { Cli } from '#cli/cli.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
+import { table } from '#cli/format/table.ts';
+import { valueOf, withLab, type Lab } from '#cli/lab.ts';
+import { chosenConnection } from '#cli/local-connections.ts';
 import { withoutLimits } from '../model/change.ts';
 import { WRITTEN } from '../model/written.ts';
 

@@ -1,5 +1,5 @@
-import { LIMIT_NAMES, setLimits } from '#domain/limits/limit-text.ts';
-import type { LabLimits, LimitName, LimitOrigin, Limits } from '#domain/limits/limits.ts';
+import { LIMIT_NAMES, setLimits } from '#broker/cluster/limits/model/limit-text.ts';
+import type { LabLimits, LimitName, LimitOrigin, Limits } from '#broker/cluster/limits/model/limits.ts';
 
 /** The limits that are added, removed or have another value. */
 export function changedLimits(before: Limits, after: Limits): LimitName[] {

@@ -1,5 +1,5 @@
-import { checkConsumerLimits, checkStreamLimits, type LimitedStream } from '#domain/limits/breaches.ts';
-import type { LimitName, Limits } from '#domain/limits/limits.ts';
+import { checkConsumerLimits, checkStreamLimits, type LimitedStream } from '#broker/cluster/limits/model/breaches.ts';
+import type { LimitName, Limits } from '#broker/cluster/limits/model/limits.ts';
 
 const MAX_NAMED = 8;
 

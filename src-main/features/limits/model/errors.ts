@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'limits-conflict': (d: { limits: string[]; conflicts: string[]; summary: string[] }) => ({
@@ -21,7 +21,7 @@ const catalogue = {
 /** Creates an error about the limits of the lab. */
 export const limitsError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     limits: typeof catalogue;
   }

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { parseLimits, writeLimits } from '#domain/limits/limit-text.ts';
+import { parseLimits, writeLimits } from '#broker/cluster/limits/model/limit-text.ts';
 import { checkConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { checkStreamConfig, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { findConflicts, summarizeConflicts } from './conflicts.ts';

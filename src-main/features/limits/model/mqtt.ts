@@ -1,7 +1,7 @@
-import { checkStreamLimits } from '#domain/limits/breaches.ts';
-import type { Limits } from '#domain/limits/limits.ts';
-import { MQTT_STREAMS } from '#domain/stream/mqtt-streams.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { MQTT_STREAMS } from '#basics/nats/mqtt-streams.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { checkStreamLimits } from '#broker/cluster/limits/model/breaches.ts';
+import type { Limits } from '#broker/cluster/limits/model/limits.ts';
 import type { HeldStream } from './conflicts.ts';
 
 /** The `max_ack_pending` of the consumer that a server creates for a subscription with QoS 1 or 2. */

@@ -1,13 +1,19 @@
-import { SerialQueue } from '#broker/cluster/serial-queue.ts';
-import { accountId } from '#broker/config/index.ts';
-import { retry } from '#broker/wait/index.ts';
-import { LAB_ACCOUNT } from '#domain/access/access.ts';
-import { OPEN_ACCESS, type LabAccess } from '#domain/access/lab-access.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { formatLimits, NO_LIMITS, requireLimits, setLimits, writeLimits } from '#domain/limits/limit-text.ts';
-import type { LabLimits, Limits } from '#domain/limits/limits.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import { retry } from '#basics/node/wait/index.ts';
+import { LAB_ACCOUNT } from '#broker/cluster/access/model/access.ts';
+import { OPEN_ACCESS, type LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { accountId } from '#broker/cluster/config/index.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { SerialQueue } from '#broker/cluster/lab/serial-queue.ts';
+import {
+  formatLimits,
+  NO_LIMITS,
+  requireLimits,
+  setLimits,
+  writeLimits,
+} from '#broker/cluster/limits/model/limit-text.ts';
+import type { LabLimits, Limits } from '#broker/cluster/limits/model/limits.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 import { restartInTurn } from '#features/cluster/service/restart-in-turn.ts';

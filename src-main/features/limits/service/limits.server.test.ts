@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { jetstream, jetstreamManager, type JetStreamApiError } from '@nats-io/jetstream';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
+import { checkStreamLimits, type LimitedStream } from '#broker/cluster/limits/model/breaches.ts';
+import type { Limits } from '#broker/cluster/limits/model/limits.ts';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { TEST_ENTRIES, TestCore, testWorkspace } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
-import { checkStreamLimits, type LimitedStream } from '#domain/limits/breaches.ts';
-import type { Limits } from '#domain/limits/limits.ts';
 import { openWith } from '#features/connection/service/testing/open-with.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 

@@ -1,5 +1,5 @@
-import { setLimits } from '#domain/limits/limit-text.ts';
-import type { Limits } from '#domain/limits/limits.ts';
+import { setLimits } from '#broker/cluster/limits/model/limit-text.ts';
+import type { Limits } from '#broker/cluster/limits/model/limits.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { checkMqttLimits } from '../model/mqtt.ts';
 import { listedStreams } from './held-streams.ts';

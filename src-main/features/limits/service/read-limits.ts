@@ -1,6 +1,6 @@
-import { readAccountLimits, type AccountLimits } from '#domain/limits/account-limits.ts';
-import { parseLimits, writeLimits } from '#domain/limits/limit-text.ts';
-import type { Limits } from '#domain/limits/limits.ts';
+import { readAccountLimits, type AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
+import { parseLimits, writeLimits } from '#broker/cluster/limits/model/limit-text.ts';
+import type { Limits } from '#broker/cluster/limits/model/limits.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { withoutLimits } from '../model/change.ts';
 import { limitsError } from '../model/errors.ts';

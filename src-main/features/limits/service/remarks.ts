@@ -1,6 +1,6 @@
-import { setLimits } from '#domain/limits/limit-text.ts';
-import type { Limits } from '#domain/limits/limits.ts';
-import { writeBytes } from '#domain/text/bytes.ts';
+import { writeBytes } from '#basics/text/bytes.ts';
+import { setLimits } from '#broker/cluster/limits/model/limit-text.ts';
+import type { Limits } from '#broker/cluster/limits/model/limits.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 

@@ -1,6 +1,6 @@
+import { PROTOCOL_NAMES } from '#broker/cluster/link/model/listeners.ts';
 import type { Cli } from '#cli/cli.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import { PROTOCOL_NAMES } from '#domain/lab/listeners.ts';
 import { connectionHelp } from '#features/codegen/model/connection-snippets.ts';
 import type { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { listenerError } from '../model/errors.ts';

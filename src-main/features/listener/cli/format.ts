@@ -1,6 +1,6 @@
+import { formatCountOf } from '#basics/text/count.ts';
+import { PROTOCOL_NAMES } from '#broker/cluster/link/model/listeners.ts';
 import type { Style } from '#cli/format/style.ts';
-import { PROTOCOL_NAMES } from '#domain/lab/listeners.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import {
   describeListener,
   isOpen,

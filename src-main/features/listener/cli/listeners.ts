@@ -1,8 +1,5 @@
 import { InvalidArgumentError, type Command } from 'commander';
-import '#domain/problem-texts.ts';
-import type { Cli } from '#cli/cli.ts';
-import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
-import { valueOf, withLab } from '#cli/lab.ts';
+import '#basics/errors/problem-texts.ts';
 import {
   ALL_ADDRESSES,
   LOCALHOST,
@@ -10,7 +7,10 @@ import {
   NO_LISTENERS,
   Origin,
   type Listeners,
-} from '#domain/lab/listeners.ts';
+} from '#broker/cluster/link/model/listeners.ts';
+import type { Cli } from '#cli/cli.ts';
+import { CONFIRM_STOP, restarting } from '#cli/confirm-stop.ts';
+import { valueOf, withLab } from '#cli/lab.ts';
 import { ListenerName } from '../model/state.ts';
 import { listenerLines, listenersLines } from './format.ts';
 

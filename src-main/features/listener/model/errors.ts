@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'listener-closed': (d: { name: string }) => ({
@@ -34,7 +34,7 @@ const catalogue = {
 /** Creates an error about the lab's listeners. */
 export const listenerError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     listener: typeof catalogue;
   }

@@ -1,4 +1,4 @@
-import { ALL_ADDRESSES } from '#domain/lab/listeners.ts';
+import { ALL_ADDRESSES } from '#broker/cluster/link/model/listeners.ts';
 import type { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { browserSample, composeSample, CONTAINER_HOST, mqttSample } from './samples.ts';
 import { urlsOf, type ListenerName, type ListenerState } from './state.ts';

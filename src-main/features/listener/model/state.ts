@@ -1,5 +1,11 @@
 import { z } from 'zod';
-import { ALL_ADDRESSES, ClientProtocol, Listeners, protocolsOf, Refusal } from '#domain/lab/listeners.ts';
+import {
+  ALL_ADDRESSES,
+  ClientProtocol,
+  Listeners,
+  protocolsOf,
+  Refusal,
+} from '#broker/cluster/link/model/listeners.ts';
 
 /** The listeners that a user can open and close. */
 export const ListenerName = Listeners.keyof();

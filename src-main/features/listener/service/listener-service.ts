@@ -1,10 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
-import { SerialQueue } from '#broker/cluster/serial-queue.ts';
-import { findOwnListener } from '#broker/config/index.ts';
-import { describeHolder, hasAddress, isPortFree } from '#broker/ports/index.ts';
-import { OPEN_ACCESS, type LabAccess } from '#domain/access/lab-access.ts';
-import { labError } from '#domain/lab/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { OPEN_ACCESS, type LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { findOwnListener } from '#broker/cluster/config/index.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { SerialQueue } from '#broker/cluster/lab/serial-queue.ts';
+import { describeLimit, describeLimitChange } from '#broker/cluster/limits/model/limit-text.ts';
 import {
   listenerPorts,
   NO_LISTENERS,
@@ -13,10 +15,8 @@ import {
   type LabListeners,
   type Listeners,
   type Refusal,
-} from '#domain/lab/listeners.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { describeLimit, describeLimitChange } from '#domain/limits/limit-text.ts';
-import { natsError } from '#domain/nats-errors.ts';
+} from '#broker/cluster/link/model/listeners.ts';
+import { describeHolder, hasAddress, isPortFree } from '#broker/cluster/ports/index.ts';
 import type { LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';

@@ -6,11 +6,11 @@ import { jetstreamManager } from '@nats-io/jetstream';
 import mqtt from 'mqtt';
 import { expect, onTestFinished, test } from 'vitest';
 import { WebSocket } from 'ws';
+import { Access } from '#broker/cluster/access/model/access.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { findFirstPortForListeners } from '#broker/testing/free-block.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
 import { listenerHelp } from '../model/help.ts';
 import { urlsOf } from '../model/state.ts';
 

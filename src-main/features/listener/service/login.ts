@@ -1,7 +1,7 @@
-import { bearerJwt } from '#broker/config/index.ts';
-import { LAB_USER } from '#domain/access/access.ts';
-import { loginOf, type LabAccess } from '#domain/access/lab-access.ts';
-import { NETWORK_USER } from '#domain/lab/listeners.ts';
+import { LAB_USER } from '#broker/cluster/access/model/access.ts';
+import { loginOf, type LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { bearerJwt } from '#broker/cluster/config/index.ts';
+import { NETWORK_USER } from '#broker/cluster/link/model/listeners.ts';
 import { NO_LOGIN_HELP, type LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { listenerError } from '../model/errors.ts';
 import type { ListenerName } from '../model/state.ts';

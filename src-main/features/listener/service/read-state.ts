@@ -1,6 +1,11 @@
-import { networkAddresses } from '#broker/ports/index.ts';
-import { ALL_ADDRESSES, listenerPorts, NO_LISTENERS, type ClientProtocol } from '#domain/lab/listeners.ts';
-import type { NodePorts } from '#domain/lab/node.ts';
+import type { NodePorts } from '#broker/cluster/lab/model/node.ts';
+import {
+  ALL_ADDRESSES,
+  listenerPorts,
+  NO_LISTENERS,
+  type ClientProtocol,
+} from '#broker/cluster/link/model/listeners.ts';
+import { networkAddresses } from '#broker/cluster/ports/index.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import type { ListenerState } from '../model/state.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import type { AckGap, LoadFigures } from '#broker/cluster/load/model/load.ts';
 import { PLAIN } from '#cli/format/style.ts';
-import type { AckGap, LoadFigures } from '#domain/lab/load.ts';
 import { isAtLeast } from '#features/cluster/cli/format-log.ts';
 import { eventLine } from '#features/event/cli/format.ts';
 import { gapLine, GapReport, secondLine, summaryLines, type Run } from './format.ts';

@@ -1,8 +1,8 @@
+import { formatCount } from '#basics/text/count.ts';
+import { formatClockMs, formatLength } from '#basics/text/elapsed.ts';
+import type { AckGap, LoadFigures, LoadStatus } from '#broker/cluster/load/model/load.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts } from '#cli/format/table.ts';
-import type { AckGap, LoadFigures, LoadStatus } from '#domain/lab/load.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
 
 export type Run = Exclude<LoadStatus, { at: 'idle' }>;
 

@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import type { LoadPlan, LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { integer, millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { requireLossConfirmed, lossOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, waitFor, withOwnedWork, type Lab } from '#cli/lab.ts';
-import type { LoadPlan, LoadStatus } from '#domain/lab/load.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
 import { nodeOf } from '#features/cluster/cli/node-of.ts';
 import { limitLosses } from '#features/message/cli/publish-losses.ts';
 import { literalSubjectOf } from '#features/stream/cli/format.ts';

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'load-already-running': (d: { stream: string }) => ({
@@ -14,7 +14,7 @@ const catalogue = {
 /** Creates an error about load runs. */
 export const loadError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     load: typeof catalogue;
   }

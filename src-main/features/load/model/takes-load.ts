@@ -1,5 +1,5 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { isMqttStream } from '#domain/stream/mqtt-streams.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { isMqttStream } from '#basics/nats/mqtt-streams.ts';
 
 /**
  * Whether Jetlab offers to run a load on this stream. Buckets and MQTT streams are excluded, because a load would

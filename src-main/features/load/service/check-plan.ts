@@ -1,8 +1,8 @@
-import { labError } from '#domain/lab/errors.ts';
-import type { LoadPlan } from '#domain/lab/load.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#basics/subject/subject.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { LoadPlan } from '#broker/cluster/load/model/load.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
 /** The fields of a stream that `checkPlan` needs. */

@@ -1,7 +1,7 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
+import { LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { builtEntry, startTestCluster, until } from '#broker/testing/index.ts';
-import { LoadStatus } from '#domain/lab/load.ts';
 import { LoadService } from './load-service.ts';
 
 const ENTRY = builtEntry('load');

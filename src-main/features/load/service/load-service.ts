@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { launchLoad, type Acks, type LoadHandle, type LoadServer } from '#broker/load/index.ts';
-import type { Login } from '#broker/login/index.ts';
-import { type AckGap, type LoadFigures, type LoadPlan, type LoadStatus } from '#domain/lab/load.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { explainLimitInText } from '#domain/limits/explain-limit.ts';
-import type { LabLimits } from '#domain/limits/limits.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { explainLimitInText } from '#broker/cluster/limits/model/explain-limit.ts';
+import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
+import { launchLoad, type Acks, type LoadHandle, type LoadServer } from '#broker/cluster/load/index.ts';
+import { type AckGap, type LoadFigures, type LoadPlan, type LoadStatus } from '#broker/cluster/load/model/load.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { endWithCaller, serve, type Served } from '#platform/rpc/serve.ts';
 import { load } from '../contract.ts';

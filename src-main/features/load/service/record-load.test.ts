@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { LoadFigures } from '#domain/lab/load.ts';
+import type { LoadFigures } from '#broker/cluster/load/model/load.ts';
 import { FaultRecorder } from '#features/timeline/service/record-faults.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';
 import { madeKill } from '#features/timeline/service/testing/made-injection.ts';

@@ -1,8 +1,8 @@
-import { GAP_MS } from '#broker/load/index.ts';
-import type { AckGap } from '#domain/lab/load.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
+import { GAP_MS } from '#broker/cluster/load/index.ts';
+import type { AckGap } from '#broker/cluster/load/model/load.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { formatByActor } from '#features/event/model/format-actor.ts';
 import { withWhy } from '#features/timeline/service/format-election.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { LoadStatus } from '#domain/lab/load.ts';
+import { LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { RunRecord } from './run-record.ts';
 
 const plan = { stream: 'ORDERS', subjects: ['orders.eu'], rate: 10, size: 10 };

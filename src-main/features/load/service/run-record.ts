@@ -1,5 +1,5 @@
-import { NO_FIGURES } from '#broker/load/index.ts';
-import type { AckGap, LoadFigures, LoadPlan, LoadStatus } from '#domain/lab/load.ts';
+import { NO_FIGURES } from '#broker/cluster/load/index.ts';
+import type { AckGap, LoadFigures, LoadPlan, LoadStatus } from '#broker/cluster/load/model/load.ts';
 
 /** The state of one load run: any value of the topic `load.status` except "idle". */
 export type RunStatus = Exclude<LoadStatus, { at: 'idle' }>;

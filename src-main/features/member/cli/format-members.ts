@@ -1,5 +1,3 @@
-import type { Style } from '#cli/format/style.ts';
-import { facts } from '#cli/format/table.ts';
 import {
   formatAbsent,
   formatChange,
@@ -7,8 +5,15 @@ import {
   formatMembers,
   formatOutcome,
   isImpaired,
-} from '#domain/member/format.ts';
-import type { MemberOperation, MemberPlan, PlannedGroup, PlannedStep } from '#domain/member/member-change.ts';
+} from '#broker/cluster/member/model/format.ts';
+import type {
+  MemberOperation,
+  MemberPlan,
+  PlannedGroup,
+  PlannedStep,
+} from '#broker/cluster/member/model/member-change.ts';
+import type { Style } from '#cli/format/style.ts';
+import { facts } from '#cli/format/table.ts';
 
 /** The maximum number of Raft groups without a problem that are listed. `--json` lists all of them. */
 const MAX_LISTED = 20;

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { MemberOperation, MemberPlan } from '#broker/cluster/member/model/member-change.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { isAlive } from '#features/cluster/cli/processes.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';

@@ -1,14 +1,19 @@
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { memberError } from '#broker/cluster/member/model/errors.ts';
+import { formatChange, losesData, lossesOf } from '#broker/cluster/member/model/format.ts';
+import type {
+  MemberChange,
+  MemberOperation,
+  MemberPlan,
+  ResultGroup,
+} from '#broker/cluster/member/model/member-change.ts';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { askYes } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { memberError } from '#domain/member/errors.ts';
-import { formatChange, losesData, lossesOf } from '#domain/member/format.ts';
-import type { MemberChange, MemberOperation, MemberPlan, ResultGroup } from '#domain/member/member-change.ts';
 import { NODE_HELP, nodeOf } from '#features/cluster/cli/node-of.ts';
 import {
   formatChangedPlan,

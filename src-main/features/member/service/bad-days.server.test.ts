@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { formatResult } from '#broker/cluster/member/model/format.ts';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
-import { formatResult } from '#domain/member/format.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { membersAfter, onLab, pinnedTo, quickLab } from './testing/member-lab.ts';
 

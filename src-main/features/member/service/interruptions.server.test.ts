@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { formatOutcome } from '#broker/cluster/member/model/format.ts';
+import { foundingMembers, withLeaving } from '#broker/cluster/member/model/lab-members.ts';
 import { until } from '#broker/testing/index.ts';
 import { testWorkspace } from '#core/testing/test-core.ts';
-import { foundingMembers, withLeaving } from '#domain/lab/lab-members.ts';
-import { formatOutcome } from '#domain/member/format.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { membersAfter, onLab, pinnedTo, quickLab } from './testing/member-lab.ts';

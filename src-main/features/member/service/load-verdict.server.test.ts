@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatLoadVerdict } from '#broker/cluster/member/model/format.ts';
+import type { MemberChange } from '#broker/cluster/member/model/member-change.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { formatLoadVerdict } from '#domain/member/format.ts';
-import type { MemberChange } from '#domain/member/member-change.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { onLab, pinnedTo } from './testing/member-lab.ts';
 
 const lab = forAllTests(() => TestCore.ready({ elections: 'quick' }));

@@ -1,5 +1,5 @@
-import { loadMessageId, type AckRange } from '#broker/load/index.ts';
-import type { LoadVerdict, MemberOperation } from '#domain/member/member-change.ts';
+import { loadMessageId, type AckRange } from '#broker/cluster/load/index.ts';
+import type { LoadVerdict, MemberOperation } from '#broker/cluster/member/model/member-change.ts';
 import type { LoadService } from '#features/load/service/load-service.ts';
 import type { RunStatus } from '#features/load/service/run-record.ts';
 import { readRange } from '#features/message/service/transfer/read-stream.ts';

@@ -1,6 +1,6 @@
-import type { MemberLab } from '#broker/member/index.ts';
-import { withoutMember } from '#domain/lab/lab-members.ts';
-import { isChanged } from '#domain/lab/lab-shape.ts';
+import { isChanged } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { MemberLab } from '#broker/cluster/member/index.ts';
+import { withoutMember } from '#broker/cluster/member/model/lab-members.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { requireMemory } from '#features/cluster/service/require-memory.ts';
 import { removeFolder } from '#features/cluster/service/storage.ts';

@@ -1,10 +1,10 @@
-import { MemberChanges } from '#broker/member/index.ts';
-import { labError } from '#domain/lab/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { memberError } from '#domain/member/errors.ts';
-import { formatChange, interruptedNoticeId, losesData } from '#domain/member/format.ts';
-import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { MemberChanges } from '#broker/cluster/member/index.ts';
+import { memberError } from '#broker/cluster/member/model/errors.ts';
+import { formatChange, interruptedNoticeId, losesData } from '#broker/cluster/member/model/format.ts';
+import type { MemberChange, MemberOperation, MemberPlan } from '#broker/cluster/member/model/member-change.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { LoadService } from '#features/load/service/load-service.ts';
 import type { SeenStream } from '#features/stream/service/seen-streams.ts';

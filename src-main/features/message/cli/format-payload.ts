@@ -1,5 +1,5 @@
+import { formatBytes } from '#basics/text/bytes.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
 
 const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 

@@ -1,4 +1,4 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import { UNCONFIRMED_ACK } from '../model/ack-remark.ts';
 import { whyFewerCome } from '../model/publish-draft.ts';
 import type { PublishRunStatus } from '../model/publish.ts';

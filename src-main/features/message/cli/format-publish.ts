@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { ackRemark } from '../model/ack-remark.ts';
 import type { PublishResult } from '../model/publish.ts';
 

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 
 /** The sequences that a stream has given to messages which were gone before `--follow` could read them. */
 export class Missed {

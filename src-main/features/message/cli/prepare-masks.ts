@@ -1,5 +1,5 @@
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Cli } from '#cli/cli.ts';
-import { isJetlabError } from '#domain/errors.ts';
 import type { Host } from '#features/contracts.ts';
 
 /** Tells the host the secrets that only this shell knows, before an export. */

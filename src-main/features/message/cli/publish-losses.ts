@@ -1,8 +1,8 @@
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { arrivalsOf, type Arrival } from '#features/stream/model/arrivals.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { filterOf } from '../model/message-template.ts';

@@ -1,7 +1,7 @@
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { Cli } from '#cli/cli.ts';
 import type { Lab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import type { Host, InputOf, OutputOf } from '#features/contracts.ts';
 import { MAX_CHECKED_BYTES, TOO_LARGE_TO_CHECK } from '../model/check-limit.ts';
 import { formatMisfit } from '../model/format-schema.ts';

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatDateAndClock } from '#basics/text/elapsed.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { Cli } from '#cli/cli.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab } from '#cli/lab.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatDateAndClock } from '#domain/text/elapsed.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
 import { formatNext } from '../model/pending-schedule.ts';
 
 const COLUMNS = ['SUBJECT', 'SCHEDULE', 'TARGET', 'NEXT'].map((title) => ({ title }));

@@ -1,14 +1,14 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { Outage } from '#cli/outage.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { formatCount } from '#domain/text/count.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { remarkHalfWildcards } from '#features/stream/cli/half-wildcards.ts';
 import type { LiveSource, LiveStatus } from '../model/live.ts';

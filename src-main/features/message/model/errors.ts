@@ -1,6 +1,6 @@
-import { defineErrors } from '#domain/errors.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 
 const keptLabels = {
   sealed: 'the stream is sealed',
@@ -88,7 +88,7 @@ const catalogue = {
 /** Creates an error about messages. */
 export const messageError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     message: typeof catalogue;
   }

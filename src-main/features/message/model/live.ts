@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 const Subject = z.string().min(1).max(1_024);
 export const LiveId = z.string().max(64);

@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 
 /** The option of an export that keeps the values of secrets. */
 export const WITH_SECRETS = ['--with-secrets', 'export the values of {{secret.NAME}} too, instead of ***'] as const;

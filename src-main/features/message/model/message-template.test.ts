@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
 import { parseTemplate, TEMPLATE_FIELDS } from './message-template.ts';
 
 const at = (index: number) => ({ index, now: Date.UTC(2026, 10, 21, 5, 0, 0, 7), random: seededRandom(index + 1) });

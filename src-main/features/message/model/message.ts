@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 export const StreamSequence = z.number().int().positive();
 /** Wildcards are allowed; `null` means all subjects. */

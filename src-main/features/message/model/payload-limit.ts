@@ -1,4 +1,4 @@
-import type { FileLimit } from '#domain/text/file-limit.ts';
+import type { FileLimit } from '#basics/text/file-limit.ts';
 
 /**
  * The size limit for a file that becomes one message. nats-server does not start with a max_payload above its

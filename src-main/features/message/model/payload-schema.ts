@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseExactJson } from '#domain/text/exact-json.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
 
 /** What a wildcard of a pattern stands for: a token with this start and end, and usually one of `values`. */
 export const TokenForm = z.object({

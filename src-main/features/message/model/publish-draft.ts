@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { checkSubject, describeSubjectProblem, hasWildcard } from '#domain/subject/subject.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { utf8Length } from '#domain/text/text-size.ts';
+import { checkSubject, describeSubjectProblem, hasWildcard } from '#basics/subject/subject.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { utf8Length } from '#basics/text/text-size.ts';
 import { parseTemplate } from './message-template.ts';
 import { isSchedule } from './schedule.ts';
 import { headerBlockBytes, ttlSeconds } from './server-headers.ts';

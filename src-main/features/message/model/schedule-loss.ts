@@ -1,7 +1,7 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatFew } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import type { ScheduleLoss } from './pending-schedule.ts';
 
 /*

@@ -1,4 +1,4 @@
-import { goDurationMs } from '#domain/text/go-duration.ts';
+import { goDurationMs } from '#basics/text/go-duration.ts';
 
 const NAMED_CRON: Partial<Record<string, string>> = {
   '@yearly': '0 0 0 1 1 *',

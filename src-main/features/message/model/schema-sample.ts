@@ -1,4 +1,4 @@
-import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
 import { patternSample } from './pattern-sample.ts';
 
 type Schema = Record<string, unknown>;

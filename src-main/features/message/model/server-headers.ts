@@ -1,5 +1,5 @@
-import { goDurationMs } from '#domain/text/go-duration.ts';
-import { utf8Length } from '#domain/text/text-size.ts';
+import { goDurationMs } from '#basics/text/go-duration.ts';
+import { utf8Length } from '#basics/text/text-size.ts';
 import { isSchedule } from './schedule.ts';
 
 /**

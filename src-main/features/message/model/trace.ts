@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { PublishResult } from './publish.ts';
 
 /** One thing that a server did with a traced message (message tracing, nats-server 2.11). */

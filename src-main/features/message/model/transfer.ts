@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
 
 export const TransferId = z.string().max(64);
 

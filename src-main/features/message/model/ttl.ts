@@ -1,6 +1,6 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { nanos, parseDuration, toMillis, writeDuration } from '#domain/text/duration.ts';
-import { goDurationMs } from '#domain/text/go-duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { nanos, parseDuration, toMillis, writeDuration } from '#basics/text/duration.ts';
+import { goDurationMs } from '#basics/text/go-duration.ts';
 
 /**
  * Converts a TTL as the user typed it, such as `90 days`, to a form that the server accepts: whole seconds, `never` or

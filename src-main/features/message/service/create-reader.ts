@@ -1,5 +1,5 @@
 import { nuid } from '@nats-io/nats-core';
-import { apiSubjects } from '#domain/api-subjects.ts';
+import { apiSubjects } from '#basics/nats/api-subjects.ts';
 import { OWN_READER } from '#features/stream/model/consumer.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { messageError } from '../model/errors.ts';

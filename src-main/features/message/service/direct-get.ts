@@ -5,11 +5,11 @@ import {
   type MsgHdrs,
   type NatsConnection,
 } from '@nats-io/transport-node';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { translateClientError } from '#domain/client-errors.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { translateClientError } from '#basics/errors/client-errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { apiSubjects } from '#basics/nats/api-subjects.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { messageError } from '../model/errors.ts';
 import { readFromLeader } from './leader-get.ts';

@@ -1,6 +1,6 @@
-import type { ConsumerDetail } from '#broker/monitor/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { ConsumerDetail } from '#broker/cluster/monitor/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { bestOf, holdings, type Holding, type NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { ConsumerPosition, StreamFacts } from '../model/message.ts';

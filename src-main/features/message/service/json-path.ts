@@ -1,5 +1,5 @@
 import type { jsonpath } from 'json-p3';
-import { isExact, parseExactJson } from '#domain/text/exact-json.ts';
+import { isExact, parseExactJson } from '#basics/text/exact-json.ts';
 
 type JsonPath = ReturnType<typeof jsonpath.compile>;
 type JsonValue = Parameters<JsonPath['query']>[0];

@@ -1,5 +1,5 @@
-import { translateClientError } from '#domain/client-errors.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
+import { translateClientError } from '#basics/errors/client-errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { withTimeline, noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';

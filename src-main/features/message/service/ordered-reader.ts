@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { createInbox, type Msg, type MsgHdrs, type Subscription } from '@nats-io/nats-core';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { translateClientError } from '#domain/client-errors.ts';
-import { readAckSubject } from '#domain/consumer/ack-subject.ts';
-import { isJetlabError, type JetlabError } from '#domain/errors.ts';
+import { translateClientError } from '#basics/errors/client-errors.ts';
+import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
+import { readAckSubject } from '#basics/nats/ack-subject.ts';
+import { apiSubjects } from '#basics/nats/api-subjects.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { forEachInTurns } from '#platform/rpc/turns.ts';
 import { createReader } from './create-reader.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { messageError } from '../model/errors.ts';
 import { readBatch } from './direct-get.ts';

@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';

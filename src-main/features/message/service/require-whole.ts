@@ -1,4 +1,4 @@
-import { pollUntil } from '#broker/wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import { messageError } from '../model/errors.ts';
 import type { Servers } from './stored-message.ts';
 

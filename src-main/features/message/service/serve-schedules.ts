@@ -1,4 +1,4 @@
-import { hasWildcard } from '#domain/subject/subject.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
 import { withTimeline, noListener, type ActionListener } from '#features/event/service/with-timeline.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import type { Target } from '#features/target/service/target.ts';

@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ReadFrom, StreamFacts } from '../model/message.ts';
 import { readBatch } from './direct-get.ts';

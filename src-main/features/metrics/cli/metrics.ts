@@ -1,8 +1,8 @@
 import { Option, type Command } from 'commander';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { metricsUrl } from '../model/address.ts';
 import { alertRules } from '../model/alert-rules.ts';
 import { metricsError } from '../model/errors.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
 
 /**
  * The default port for the metrics. `prometheus-nats-exporter` uses the same one, so most existing scrape

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'metrics-port-in-use': (d: { port: number; holder: string | null }) => ({
@@ -14,7 +14,7 @@ const catalogue = {
 /** Creates an error about metrics. */
 export const metricsError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     metrics: typeof catalogue;
   }

@@ -1,4 +1,4 @@
-import { goDurationMs } from '#domain/text/go-duration.ts';
+import { goDurationMs } from '#basics/text/go-duration.ts';
 import { isReport, listOf, numberOf, textOf, type Report } from './report.ts';
 import type { Sample } from './sample.ts';
 

@@ -1,6 +1,6 @@
 import { createServer, type IncomingMessage } from 'node:http';
-import { whyFromPage } from '#broker/monitor/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { whyFromPage } from '#broker/cluster/monitor/index.ts';
 import { closeServer, listenOnLoopback } from '#platform/pages/listen.ts';
 import { securityHeaders } from '#platform/pages/security-headers.ts';
 import { metricsError } from '../model/errors.ts';

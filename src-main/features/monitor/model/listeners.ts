@@ -1,4 +1,4 @@
-import type { Varz } from '#domain/monitor/varz.ts';
+import type { Varz } from '#broker/cluster/monitor/model/varz.ts';
 
 /** A port that a server has open. */
 export interface Listener {

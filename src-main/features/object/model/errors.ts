@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'object-not-found': (d: { bucket: string; name: string }) => ({
@@ -44,7 +44,7 @@ const catalogue = {
 /** Creates an error about object stores. */
 export const objectError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     object: typeof catalogue;
   }

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';
 
 /** The options of an object store, with the units of the wire format: nanoseconds and bytes; 0 and -1 mean no limit. */

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
-import { NodeName } from '#domain/lab/node.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { ObjectBucketDraft } from './object-bucket.ts';
 
 export const ObjectBucketName = z.string().regex(/^[-\w]{1,251}$/);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 
 /**
  * Counts the chunks of an object store that belong to no object. For comparison, it also has the number and total size

@@ -1,6 +1,6 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { bucketChanges, streamFieldOf, updatedStream } from '#features/bucket/model/bucket-changes.ts';
 import { listBuckets } from '#features/bucket/service/bucket-figures.ts';
 import type { SnapshotService } from '#features/stream/service/snapshot/snapshot-service.ts';

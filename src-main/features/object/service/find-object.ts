@@ -1,4 +1,4 @@
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import { readDirect, readFromLeader } from '#features/bucket/service/read-message.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import { readBatch } from '#features/message/service/direct-get.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { DirectQuery, StoredMessage } from '#features/message/service/stored-message.ts';

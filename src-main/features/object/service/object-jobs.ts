@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { downloadsFolder } from '#platform/workspace/files/downloads-folder.ts';
 import { safeFileName, safePath, safeSegment } from '#platform/workspace/files/file-name.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import { readBatch } from '#features/message/service/direct-get.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { objectError } from '../model/errors.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { findMeta } from './find-object.ts';

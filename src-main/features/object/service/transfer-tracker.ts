@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { objectError } from '../model/errors.ts';
 import type { Transfer } from '../model/object.ts';

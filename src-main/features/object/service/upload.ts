@@ -2,7 +2,7 @@ import { createHash, type Hash } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { nuid as nuids } from '@nats-io/nats-core';
-import { JetlabError } from '#domain/errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { isTransient, TIMEOUT_MS, retryDuringElection, RETRY_MS } from '#platform/nats/retry-during-election.ts';
 import { objectError } from '../model/errors.ts';

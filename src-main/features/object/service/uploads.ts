@@ -1,4 +1,4 @@
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Journal, JournalEntry } from '#platform/workspace/journal.ts';

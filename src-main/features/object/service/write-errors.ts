@@ -1,5 +1,5 @@
-import { translateClientError } from '#domain/client-errors.ts';
-import type { JetlabError } from '#domain/errors.ts';
+import { translateClientError } from '#basics/errors/client-errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
 import { objectError } from '../model/errors.ts';
 import { streamOf } from './names.ts';
 

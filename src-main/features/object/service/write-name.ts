@@ -1,6 +1,6 @@
 import { jetstream } from '@nats-io/jetstream';
 import { headers as natsHeaders, nuid as nuids } from '@nats-io/nats-core';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { objectError } from '../model/errors.ts';

@@ -1,7 +1,7 @@
+import { formatCount, formatFew } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table, type Column } from '#cli/format/table.ts';
-import { formatCount, formatFew } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import type { BalanceRow, Cure } from '../model/balance.ts';
 import type { PlayStatus } from '../model/status.ts';
 import { describeBacklog, describeRequests, nameOfWay } from '../model/time-words.ts';

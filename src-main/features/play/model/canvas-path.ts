@@ -1,6 +1,6 @@
-import { RECEIVED_WITHIN_MS } from '#domain/call/call.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { nameOfSpan, type Span, type Trace } from '#domain/trace/trace.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { RECEIVED_WITHIN_MS } from '#broker/observe/call/model/call.ts';
+import { nameOfSpan, type Span, type Trace } from '#broker/observe/trace/model/trace.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { flowsOf } from './ledger/ledger.ts';

@@ -1,4 +1,4 @@
-import { checkSubject, hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
+import { checkSubject, hasWildcard, subjectMatches } from '#basics/subject/subject.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { playError } from './errors.ts';
 import type { PlayPlan } from './plan.ts';

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'play-has-errors': (d: { name: string; errors: string[] }) => ({
@@ -23,7 +23,7 @@ const catalogue = {
 /** Creates an error about Play. */
 export const playError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     play: typeof catalogue;
   }

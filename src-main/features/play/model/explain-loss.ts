@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cure, LossCause } from './balance.ts';
 import { explainMissedCopy, type MissedOrigin } from './explain-missed-copy.ts';
 import { isLimit, LIMITS, type PlanLine, type PlanStream } from './plan.ts';

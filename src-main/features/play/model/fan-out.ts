@@ -1,5 +1,5 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { fanOutOf } from '#features/design/model/flow/rates.ts';
 import { playError } from './errors.ts';

@@ -1,5 +1,5 @@
-import { formatCount } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { FlowFigures } from '#features/canvas/model/draw-figures.ts';
 import type { Link } from '#features/design/model/system/drawing.ts';
 import { flowOn, type PlayStatus } from './status.ts';

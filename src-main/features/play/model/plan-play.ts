@@ -1,6 +1,6 @@
-import type { LabLimits } from '#domain/limits/limits.ts';
-import { formatFew } from '#domain/text/count.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { parseDuration } from '#basics/text/duration.ts';
+import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import { MessageRoutes } from '#features/canvas/model/message-routes.ts';
 import { type Design, type PlannedSubject } from '#features/design/model/document.ts';
 import { environmentOn, inEnvironment } from '#features/design/model/environment.ts';

@@ -1,4 +1,4 @@
-import type { PlannedMapping } from '#domain/access/roles.ts';
+import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import type { RoutedStream } from '#features/canvas/model/message-routes.ts';
 import type { Placeholder } from '#features/design/model/document.ts';
 import type { Handler } from '#features/design/model/flow/handlers.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
-import { TraceStart } from '#domain/trace/trace.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { Element } from '#features/canvas/model/named-gesture.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { BalanceRow } from './balance.ts';

@@ -1,6 +1,6 @@
-import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
-import { tokensOf } from '#domain/subject/tokens.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { MessageRoutes, type Stop } from '#features/canvas/model/message-routes.ts';
 import { consumerFilters, subscriberName, type Placeholder } from '#features/design/model/document.ts';
 import { extentOf } from '#features/design/model/match/coverage.ts';

@@ -1,4 +1,4 @@
-import { tokensOf } from '#domain/subject/tokens.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
 import type { Placeholder } from '#features/design/model/document.ts';
 import { sampleSubject } from '#features/design/model/placeholder.ts';
 

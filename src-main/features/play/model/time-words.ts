@@ -1,5 +1,5 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { rateText } from '#features/design/model/system/drawing.ts';
 import type { PlayTimes, Requests, Stage, TimeLimit, Way } from './times.ts';
 

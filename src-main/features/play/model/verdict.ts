@@ -1,4 +1,4 @@
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import type { BalanceRow, Loss } from './balance.ts';
 import type { PlayStatus } from './status.ts';
 import { brokenTimes, timeRemarks } from './time-words.ts';

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { JetStreamApi } from '#broker/jetstream/api.ts';
-import { retry } from '#broker/wait/index.ts';
+import { retry } from '#basics/node/wait/index.ts';
+import type { JetStreamApi } from '#broker/cluster/jetstream/api.ts';
 import { playError } from '../model/errors.ts';
 import { unusedSubject } from '../model/plan-assets.ts';
 import type { PlanConsumer, PlanStream, PlayPlan } from '../model/plan.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { RECEIVED_WITHIN_MS } from '#domain/call/call.ts';
-import type { Trace, TraceStart } from '#domain/trace/trace.ts';
+import { RECEIVED_WITHIN_MS } from '#broker/observe/call/model/call.ts';
+import type { Trace, TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { pathOf } from '../model/canvas-path.ts';
 import type { PlayPlan } from '../model/plan.ts';
 import type { MessageTrace } from '../model/status.ts';

@@ -2,10 +2,10 @@ import { globSync, readFileSync } from 'node:fs';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect, credsAuthenticator } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
 import { ConfiguredServer, until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
 import { openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
 import { leftovers, PlayedLab, SHOP, untilClean } from './testing/played-lab.ts';
 

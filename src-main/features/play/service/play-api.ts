@@ -1,5 +1,5 @@
 import type { NatsConnection } from '@nats-io/nats-core';
-import { JetStreamApi } from '#broker/jetstream/api.ts';
+import { JetStreamApi } from '#broker/cluster/jetstream/api.ts';
 
 /** An error that the JetStream API has answered with. */
 export class ApiRefusal extends Error {

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
-import { accountId } from '#broker/config/index.ts';
-import type { LoadServer } from '#broker/load/index.ts';
-import { PLAY_ACCOUNT } from '#domain/access/play-account.ts';
-import { formatCount, formatFew } from '#domain/text/count.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
-import type { Trace, TraceStart } from '#domain/trace/trace.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { formatCount, formatFew } from '#basics/text/count.ts';
+import { PLAY_ACCOUNT } from '#broker/cluster/access/model/play-account.ts';
+import { accountId } from '#broker/cluster/config/index.ts';
+import type { LoadServer } from '#broker/cluster/load/index.ts';
+import type { Trace, TraceStart } from '#broker/observe/trace/model/trace.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Urgency } from '#platform/rpc/cell.ts';

@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { ACCESS_FOLDER } from '#broker/config/index.ts';
-import type { LoadServer } from '#broker/load/index.ts';
+import { ACCESS_FOLDER } from '#broker/cluster/config/index.ts';
+import type { LoadServer } from '#broker/cluster/load/index.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { DesignSource } from '#features/design/model/design.ts';
 import type { Design } from '#features/design/model/document.ts';

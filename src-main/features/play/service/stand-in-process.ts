@@ -1,5 +1,5 @@
-import { ForkedProcess } from '#broker/forked/forked-process.ts';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { ForkedProcess } from '#basics/node/forked/forked-process.ts';
 import { playError } from '../model/errors.ts';
 import type { FromStandIns, Requests, ToStandIns } from './stand-ins/protocol.ts';
 

@@ -1,6 +1,6 @@
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
+import { nameOfSpan } from '#broker/observe/trace/model/trace.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { nameOfSpan } from '#domain/trace/trace.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { withPossibleCures } from '../model/cure.ts';

@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
-import { pollUntil } from '#broker/wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import { MAX_PAGE } from '#broker/observe/call/model/call-log.ts';
+import type { Call } from '#broker/observe/call/model/call.ts';
+import { programError } from '#broker/observe/program/model/errors.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { withOwnedWork, type Lab } from '#cli/lab.ts';
-import { MAX_PAGE } from '#domain/call/call-log.ts';
-import type { Call } from '#domain/call/call.ts';
-import { programError } from '#domain/program/errors.ts';
 import { callLine } from './format-calls.ts';
 import { outputLine } from './program-logs.ts';
 import { readCalls } from './read-calls.ts';

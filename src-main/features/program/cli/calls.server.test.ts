@@ -7,9 +7,9 @@ import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
 import { connect, type ConnectionOptions } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import type { Call } from '#broker/observe/call/model/call.ts';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
-import type { Call } from '#domain/call/call.ts';
 import type { HealthReport } from '#features/health/model/report.ts';
 import type { CallsAnswer } from './read-calls.ts';
 

@@ -1,13 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { InvalidArgumentError, Option, type Command } from 'commander';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { MAX_PAGE, type CallFilter } from '#broker/observe/call/model/call-log.ts';
+import { RECEIVED_WITHIN_MS, type Call } from '#broker/observe/call/model/call.ts';
 import { integer, timeOf } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
-import { MAX_PAGE, type CallFilter } from '#domain/call/call-log.ts';
-import { RECEIVED_WITHIN_MS, type Call } from '#domain/call/call.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { formatCount } from '#domain/text/count.ts';
 import { callLine, detailLines, listLines } from './format-calls.ts';
 import { readCalls } from './read-calls.ts';
 

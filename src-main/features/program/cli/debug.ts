@@ -1,8 +1,8 @@
 import { Option, type Command } from 'commander';
+import { DEBUG_BUFFER_BYTES, DEBUG_LIMIT_MS, type Debugged } from '#broker/observe/program/model/debug.ts';
 import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
 import { valueOf } from '#cli/lab.ts';
-import { DEBUG_BUFFER_BYTES, DEBUG_LIMIT_MS, type Debugged } from '#domain/program/debug.ts';
 import { describeDebugged } from '../model/format-debugged.ts';
 
 export function debugCommand(command: Command, cli: () => Cli): void {

@@ -1,10 +1,16 @@
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatClock, formatClockMs, formatLength } from '#basics/text/elapsed.ts';
+import type { CallFilter } from '#broker/observe/call/model/call-log.ts';
+import {
+  KEPT_BYTES,
+  noteSeparatorOf,
+  type Call,
+  type CallDetail,
+  type CallFrame,
+} from '#broker/observe/call/model/call.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import type { CallFilter } from '#domain/call/call-log.ts';
-import { KEPT_BYTES, noteSeparatorOf, type Call, type CallDetail, type CallFrame } from '#domain/call/call.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatClock, formatClockMs, formatLength } from '#domain/text/elapsed.ts';
 import { describeLacks } from '../model/log-reach.ts';
 import type { CallsAnswer } from './read-calls.ts';
 

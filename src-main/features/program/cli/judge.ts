@@ -1,16 +1,16 @@
 import { createInterface } from 'node:readline';
 import type { Command } from 'commander';
-import { awaitVerdict, VERDICT_TIMEOUT_MS } from '#broker/program/index.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { awaitVerdict, VERDICT_TIMEOUT_MS } from '#broker/observe/program/index.ts';
+import { programError } from '#broker/observe/program/model/errors.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
+import { DEFAULT_PATIENCE_MS } from '#broker/observe/verdict/model/evidence.ts';
 import { millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { facts, table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { programError } from '#domain/program/errors.ts';
-import { DEFAULT_PATIENCE_MS } from '#domain/program/evidence.ts';
-import type { WatchedProgram } from '#domain/program/program.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 
 const HELP = `
 Each line of the input is a question, and the end of the input ends the watch:

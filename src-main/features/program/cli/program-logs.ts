@@ -1,10 +1,10 @@
 import { once } from 'node:events';
 import { setTimeout as delay } from 'node:timers/promises';
+import { formatClockMs } from '#basics/text/elapsed.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import type { Style } from '#cli/format/style.ts';
 import type { Lab } from '#cli/lab.ts';
-import { formatClockMs } from '#domain/text/elapsed.ts';
 import { MAX_LINES, type OutputLine } from '../model/runner.ts';
 
 const FOLLOW_EVERY_MS = 150;

@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
+import { formatCount } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { valueOf } from '#cli/lab.ts';
-import type { WatchedProgram } from '#domain/program/program.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import { addRunCommands, runnerLines } from './run-programs.ts';
 
 export function programsCommand(command: Command, cli: () => Cli): void {

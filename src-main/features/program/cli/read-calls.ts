@@ -1,6 +1,6 @@
+import { callersNamed, type Caller, type CallFilter, type CallMistake } from '#broker/observe/call/model/call-log.ts';
+import type { Call } from '#broker/observe/call/model/call.ts';
 import type { Lab } from '#cli/lab.ts';
-import { callersNamed, type Caller, type CallFilter, type CallMistake } from '#domain/call/call-log.ts';
-import type { Call } from '#domain/call/call.ts';
 import { callError } from '../model/errors.ts';
 
 /** The answer of `jetlab calls`. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { CallPage, CallQuery, LogOverview } from '#domain/call/call-log.ts';
-import { CallDetail } from '#domain/call/call.ts';
-import { UsedSubjects } from '#domain/call/used-subjects.ts';
-import { ProgramName } from '#domain/program/trip.ts';
+import { ProgramName } from '#broker/cluster/fault/model/trip.ts';
+import { CallPage, CallQuery, LogOverview } from '#broker/observe/call/model/call-log.ts';
+import { CallDetail } from '#broker/observe/call/model/call.ts';
+import { UsedSubjects } from '#broker/observe/call/model/used-subjects.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 /** A name as the log shows it, which can have a number after the name of the connection. */

@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { HandlerAnswer } from '#domain/program/answers.ts';
-import { Question } from '#domain/program/evidence.ts';
-import { WatchedProgram } from '#domain/program/program.ts';
-import { DoneInput, ProgramVerdict } from '#domain/program/verdict.ts';
+import { WatchedProgram } from '#broker/observe/program/model/program.ts';
+import { HandlerAnswer } from '#broker/observe/verdict/model/answers.ts';
+import { Question } from '#broker/observe/verdict/model/evidence.ts';
+import { DoneInput, ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 /**

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Debugged, DebugMode } from '#domain/program/debug.ts';
+import { Debugged, DebugMode } from '#broker/observe/program/model/debug.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { OutputLine, OutputQuery, RunnerProgram } from '../model/runner.ts';
 

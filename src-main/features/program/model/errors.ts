@@ -1,5 +1,5 @@
-import { defineErrors } from '#domain/errors.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
+import { formatFew } from '#basics/text/count.ts';
 
 const catalogue = {
   'call-unknown': (d: { id: number }) => ({
@@ -39,7 +39,7 @@ const catalogue = {
 /** Creates an error about the call log, or about a program of the project. */
 export const callError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     call: typeof catalogue;
   }

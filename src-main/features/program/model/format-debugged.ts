@@ -1,5 +1,5 @@
-import type { Debugged } from '#domain/program/debug.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { Debugged } from '#broker/observe/program/model/debug.ts';
 
 /** What the debug mode does for a program now, in a sentence or two. */
 export function describeDebugged({ mode, silentSince, keptAlive, obstacle }: Debugged): string {

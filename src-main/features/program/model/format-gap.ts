@@ -1,7 +1,7 @@
-import type { ProgramGap } from '#domain/program/program.ts';
-import type { MistakeKind, ProgramVerdict } from '#domain/program/verdict.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { ProgramGap } from '#broker/observe/program/model/program.ts';
+import type { MistakeKind, ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 
 const TWICE_BECAUSE: Partial<Record<MistakeKind, string>> = {
   'retry-without-id': 'it had no Nats-Msg-Id',

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import type { Evidence, StoredEntry } from '#domain/program/evidence.ts';
-import { judge } from '#domain/program/judge.ts';
-import type { Sent, Delivery } from '#domain/program/ledger.ts';
+import type { Sent, Delivery } from '#broker/observe/program/model/ledger.ts';
+import type { Evidence, StoredEntry } from '#broker/observe/verdict/model/evidence.ts';
+import { judge } from '#broker/observe/verdict/model/judge.ts';
 import { describeGap } from './format-gap.ts';
 
 /*
  * These tests cover cases that are hard to produce on real servers. The usual cases are in
- * broker/program/programs.server.test.ts.
+ * broker/observe/program/programs.server.test.ts.
  */
 
 const heard = {

@@ -1,6 +1,6 @@
-import type { Caller } from '#domain/call/call-log.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatClock } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatClock } from '#basics/text/elapsed.ts';
+import type { Caller } from '#broker/observe/call/model/call-log.ts';
 
 /** What the log lacks of a program, in sentences. Empty if it has all. */
 export function describeLacks({ name, unreadable, droppedUntil, skipped }: Caller): string[] {

@@ -1,5 +1,5 @@
-import type { Question } from '#domain/program/evidence.ts';
-import type { Ledger, Delivery } from '#domain/program/ledger.ts';
+import type { Ledger, Delivery } from '#broker/observe/program/model/ledger.ts';
+import type { Question } from '#broker/observe/verdict/model/evidence.ts';
 
 /**
  * How long a sent ack may take to reach the server. After that Jetlab considers it lost, and may nak the message. If

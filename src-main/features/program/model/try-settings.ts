@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { SITUATION_IDS } from '#domain/program/situations.ts';
-import { Harm } from '#domain/program/verdict.ts';
+import { SITUATION_IDS } from '#broker/observe/verdict/model/situations.ts';
+import { Harm } from '#broker/observe/verdict/model/verdict.ts';
 
 /** A value of `allow`: a kind of harm that does not fail a situation, or `twice` for both kinds of duplicates. */
 export const Allowed = z.enum([...Harm.options, 'twice']);

@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import type { TraceReport } from '#features/message/model/trace.ts';
 
 /** Says who would get a message, from the servers' trace of one that was not delivered. */

@@ -1,5 +1,5 @@
-import type { CallClient } from '#broker/host/call-client.ts';
-import { callersNamed, type LogOverview } from '#domain/call/call-log.ts';
+import { callersNamed, type LogOverview } from '#broker/observe/call/model/call-log.ts';
+import type { CallClient } from '#broker/observe/host/call-client.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import type { PublishDraft } from '#features/message/model/publish-draft.ts';

@@ -4,12 +4,12 @@ import { gunzipSync } from 'node:zlib';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { credsAuthenticator, nkeyAuthenticator, wsconnect, type ConnectionOptions } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
+import type { CallFilter } from '#broker/observe/call/model/call-log.ts';
 import { until } from '#broker/testing/index.ts';
 import { textOfCallLog } from '#core/testing/call-log-text.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import type { TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
-import type { CallFilter } from '#domain/call/call-log.ts';
 import { urlsOf } from '#features/listener/model/state.ts';
 
 async function rowsOf(lab: TestCore, filter: CallFilter): Promise<string[]> {

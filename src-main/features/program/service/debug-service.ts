@@ -1,7 +1,7 @@
-import type { CallDetail } from '#domain/call/call.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import type { Debugged, DebugMode, RepeatedMessage } from '#domain/program/debug.ts';
-import { programError } from '#domain/program/errors.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import type { CallDetail } from '#broker/observe/call/model/call.ts';
+import type { Debugged, DebugMode, RepeatedMessage } from '#broker/observe/program/model/debug.ts';
+import { programError } from '#broker/observe/program/model/errors.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';
 import { polled } from '#platform/rpc/polled.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { OTHER_CLIENTS, PRESENT_CLIENT, type Driver } from '#broker/call/testing/drivers.ts';
+import { OTHER_CLIENTS, PRESENT_CLIENT, type Driver } from '#broker/observe/call/testing/drivers.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { workersOn, type How } from './testing/workers.ts';

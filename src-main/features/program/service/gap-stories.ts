@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { DEFAULT_PATIENCE_MS, type Question } from '#domain/program/evidence.ts';
-import type { Program, ProgramGap, WatchedProgram } from '#domain/program/program.ts';
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import type { Program, ProgramGap, WatchedProgram } from '#broker/observe/program/model/program.ts';
+import { DEFAULT_PATIENCE_MS, type Question } from '#broker/observe/verdict/model/evidence.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import type { ProgramRecorder } from '#features/timeline/service/record-programs.ts';
 import { describeGap } from '../model/format-gap.ts';
 

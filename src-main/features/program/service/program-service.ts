@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { readEvidence } from '#broker/program/index.ts';
-import { answersOf } from '#domain/program/answers.ts';
-import type { Evidence, Question } from '#domain/program/evidence.ts';
-import { doneInputsOf, judge } from '#domain/program/judge.ts';
-import type { WatchedProgram } from '#domain/program/program.ts';
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import { readEvidence } from '#broker/observe/program/index.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
+import { answersOf } from '#broker/observe/verdict/model/answers.ts';
+import type { Evidence, Question } from '#broker/observe/verdict/model/evidence.ts';
+import { doneInputsOf, judge } from '#broker/observe/verdict/model/judge.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { clientsOf } from '#features/target/service/clients.ts';

@@ -1,5 +1,5 @@
+import { formatFew } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
-import { formatFew } from '#domain/text/count.ts';
 import { formerFolders } from '#platform/workspace/project-folder.ts';
 
 /**

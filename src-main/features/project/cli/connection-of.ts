@@ -1,4 +1,4 @@
-import { JetlabError } from '#domain/errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
 import { targetError } from '#features/target/model/errors.ts';
 import { projectError } from '../model/errors.ts';
 import type { FileWarning } from '../model/request/junit.ts';

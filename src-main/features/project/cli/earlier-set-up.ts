@@ -1,7 +1,7 @@
 import { existsSync, statSync } from 'node:fs';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { commandError } from '#domain/command-errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { ComposeTexts } from '../model/init/compose-services.ts';
 import { firstPort, type TakenSetUp } from '../model/init/first-project.ts';
 import { fromCompose, hasServers } from '../model/init/from-compose.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { FaultRecipe } from '#domain/lab/fault.ts';
+import { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
 import { commonNode, hitOf, hitsClientLink } from './fault-hits.ts';
 
 const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];

@@ -1,6 +1,6 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { consumerGroupId, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 
 /** A stream, or a consumer as `STREAM/CONSUMER`, with its leader when the run began. */
 export interface Led {

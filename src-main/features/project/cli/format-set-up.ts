@@ -1,5 +1,5 @@
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { recreateSteps } from '../model/recreate-steps.ts';
 import { isUndoable, sourceOf, type ProjectChange, type SetUp } from '../model/set-up.ts';
 

@@ -1,7 +1,7 @@
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { firstOfEachKind } from '#basics/text/first-of-kind.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { firstOfEachKind } from '#domain/text/first-of-kind.ts';
 import {
   countExpectations,
   countRuns,

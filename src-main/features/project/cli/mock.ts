@@ -1,14 +1,14 @@
 import { existsSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatClock } from '#basics/text/elapsed.ts';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withOwnedWork, type Lab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatClock } from '#domain/text/elapsed.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { watchFile } from '#platform/workspace/files/watch-folder.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { projectError } from '../model/errors.ts';

@@ -1,13 +1,13 @@
 import { statSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { assistantGuard } from '#cli/assistant-guard.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withOwnedWork, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { isBelow } from '#platform/workspace/files/folder-guard.ts';
 import { projectError } from '../model/errors.ts';
 import type { FileWarning } from '../model/request/junit.ts';

@@ -1,9 +1,9 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
 import { readSecret } from '#cli/ask-secret.ts';
 import type { Cli } from '#cli/cli.ts';
 import { readBytes } from '#cli/text-file.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { SECRET_FIELD_NAME } from '../model/request/secret-fields.ts';
 import { Secrets } from '../service/request/secrets.ts';
 

@@ -1,12 +1,12 @@
 import { Option, type Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatClock } from '#basics/text/elapsed.ts';
+import { formatMean, formatSum, lacksEndpoints, unreportedOf } from '#basics/text/unreported.ts';
 import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatClock } from '#domain/text/elapsed.ts';
-import { formatMean, formatSum, lacksEndpoints, unreportedOf } from '#domain/text/unreported.ts';
 import { writeSamples } from '#features/metrics/model/sample.ts';
 import { serviceSamples } from '../model/micro/service-samples.ts';
 import { totalsOf, versionsOf, type FoundServices, type ServiceView } from '../model/micro/service.ts';

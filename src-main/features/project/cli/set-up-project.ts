@@ -1,6 +1,6 @@
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { addressLines } from '#features/cluster/cli/open-addresses.ts';
 import type { UpOptions } from '#features/cluster/cli/up/up-options.ts';
 import type { Host } from '#features/contracts.ts';

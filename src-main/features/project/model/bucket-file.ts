@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { isJetlabError } from '#domain/errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { KvBucketDraft } from '#features/kv/model/kv-config.ts';
 import { newObjectBucketDraft, type ObjectBucketDraft } from '#features/object/model/object-bucket.ts';
 

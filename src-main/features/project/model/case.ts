@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { TraceStart, type ListedTrace } from '#domain/trace/trace.ts';
+import { TraceStart, type ListedTrace } from '#broker/observe/trace/model/trace.ts';
 
 export const CASE_EXTENSION = '.jetlab';
 export const MAX_TRACES = 20;

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'project-missing': (d: { folder: string }) => ({
@@ -100,7 +100,7 @@ const catalogue = {
 /** Creates an error about projects. */
 export const projectError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     project: typeof catalogue;
   }

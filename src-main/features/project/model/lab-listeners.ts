@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ALL_ADDRESSES, Listeners, LOCALHOST, NetworkAddress } from '#domain/lab/listeners.ts';
+import { ALL_ADDRESSES, Listeners, LOCALHOST, NetworkAddress } from '#broker/cluster/link/model/listeners.ts';
 
 /** The fields of `lab` in `jetlab.yaml` that open listeners. */
 export const ProjectListeners = z.object({

@@ -1,6 +1,13 @@
 import { z } from 'zod';
-import { AccessUser, Encryption, LAB_ACCOUNT, LoginMode, Share, type Access } from '#domain/access/access.ts';
-import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
+import {
+  AccessUser,
+  Encryption,
+  LAB_ACCOUNT,
+  LoginMode,
+  Share,
+  type Access,
+} from '#broker/cluster/access/model/access.ts';
+import { PlannedMapping, PlannedRole } from '#broker/cluster/access/model/roles.ts';
 
 const User = z.strictObject({
   ...PlannedRole.pick({ name: true, publish: true, subscribe: true, allow_responses: true }).shape,

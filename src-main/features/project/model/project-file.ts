@@ -1,8 +1,8 @@
 import { z } from 'zod';
-import { Callout } from '#domain/access/callout.ts';
-import { JoinedShape, LabSize } from '#domain/lab/lab-shape.ts';
-import { ServerVersion } from '#domain/lab/server-version.ts';
-import { LimitsInFile } from '#domain/limits/written-limits.ts';
+import { Callout } from '#broker/cluster/access/model/callout.ts';
+import { JoinedShape, LabSize } from '#broker/cluster/lab/model/lab-shape.ts';
+import { LimitsInFile } from '#broker/cluster/limits/model/written-limits.ts';
+import { ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import { ProjectPrograms } from '#features/program/model/runner.ts';
 import { TrySettings } from '#features/program/model/try-settings.ts';
 import { BucketName, Path, ProjectBucket, ProjectObjectStore } from './bucket-file.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { ProjectChange } from './set-up.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
 import { AssetChange } from '#features/config/model/asset-change.ts';
 
 /** A difference between the project's files and its lab. */

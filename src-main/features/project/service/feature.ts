@@ -1,9 +1,9 @@
 import { basename, dirname } from 'node:path';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { NO_LISTENERS } from '#broker/cluster/link/model/listeners.ts';
+import { DEFAULT_VERSIONS } from '#broker/cluster/server/model/server-version.ts';
 import type { Feature, CoreServices } from '#core/feature.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { NO_LISTENERS } from '#domain/lab/listeners.ts';
-import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve } from '#platform/rpc/serve.ts';

@@ -1,4 +1,4 @@
-import { isMap, isScalar } from '#domain/yaml/syntax-tree.ts';
+import { isMap, isScalar } from '#basics/yaml/syntax-tree.ts';
 import { parseSyntax } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
 /**

@@ -1,7 +1,7 @@
 import { statSync } from 'node:fs';
 import { basename } from 'node:path';
-import { isJetlabError } from '#domain/errors.ts';
-import { fileError } from '#domain/text/file-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import { projectError } from '../model/errors.ts';
 import { MAX_REQUEST_CHARACTERS } from '../model/request/request-file.ts';
 import { isOfKind, topFields } from './file-kind.ts';

@@ -1,6 +1,6 @@
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { unwritable, writeWhole } from '#broker/files/index.ts';
+import { unwritable, writeWhole } from '#basics/node/files/index.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
 import { projectError } from '../model/errors.ts';
 import { folderOf } from './project-folders.ts';

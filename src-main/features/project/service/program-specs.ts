@@ -1,5 +1,5 @@
 import { resolve } from 'node:path';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { ProgramSpec } from '#features/program/model/runner.ts';
 import type { Project } from './read-project.ts';
 

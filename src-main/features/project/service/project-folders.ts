@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileError } from '#domain/text/file-errors.ts';
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { fileError } from '#basics/text/file-errors.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { linkDesigns, linkedProject } from '#platform/workspace/project-folder.ts';
 import { projectError } from '../model/errors.ts';

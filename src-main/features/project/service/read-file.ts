@@ -1,8 +1,8 @@
 import { closeSync, openSync, readSync, statSync } from 'node:fs';
-import { readLimited, unreadable } from '#broker/files/index.ts';
-import { fileError } from '#domain/text/file-errors.ts';
-import { SMALL_FILE, type FileLimit } from '#domain/text/file-limit.ts';
-import { fileText, lossyText } from '#domain/text/file-text.ts';
+import { readLimited, unreadable } from '#basics/node/files/index.ts';
+import { fileError } from '#basics/text/file-errors.ts';
+import { SMALL_FILE, type FileLimit } from '#basics/text/file-limit.ts';
+import { fileText, lossyText } from '#basics/text/file-text.ts';
 
 const HEAD_BYTES = 65_536;
 

@@ -1,6 +1,6 @@
 import { basename, dirname, join } from 'node:path';
-import { fileError } from '#domain/text/file-errors.ts';
-import { SMALL_FILE, type FileLimit } from '#domain/text/file-limit.ts';
+import { fileError } from '#basics/text/file-errors.ts';
+import { SMALL_FILE, type FileLimit } from '#basics/text/file-limit.ts';
 import {
   lineOfField,
   parseSyntax,

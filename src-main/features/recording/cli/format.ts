@@ -1,7 +1,7 @@
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatClock, formatUptime } from '#basics/text/elapsed.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatClock, formatUptime } from '#domain/text/elapsed.ts';
 import type { Recording } from '../model/recording.ts';
 
 const ORIGINS: Record<Recording['origin'], string> = { live: 'here', imported: 'file', experiment: 'report' };

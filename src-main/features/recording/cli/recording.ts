@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 import type { Command } from 'commander';
+import { formatBytes } from '#basics/text/bytes.ts';
 import type { Cli } from '#cli/cli.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
 import { recordingError } from '../model/errors.ts';
 import type { Recording } from '../model/recording.ts';
 import { recordingLines, recordingTable } from './format.ts';

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'experiment-unknown': (d: { what: string }) => ({
@@ -46,7 +46,7 @@ const catalogue = {
 /** Creates an error about recordings. */
 export const recordingError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     recording: typeof catalogue;
   }

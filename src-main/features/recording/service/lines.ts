@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { LogLine } from '#domain/lab/node.ts';
+import { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { RecordedFrame } from '../model/recording.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { LogLine, NodeName } from '#domain/lab/node.ts';
+import type { LogLine, NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { RecordingStore, Stretch } from './recording-store.ts';
 
 /** How many chunks to search backwards for log lines, which is about an hour. */

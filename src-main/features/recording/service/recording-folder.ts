@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzip, gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { TimelineEvent } from '#features/event/model/event.ts';
 import { recordingError } from '../model/errors.ts';
 import { Recording, RecordingMark } from '../model/recording.ts';

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { basename } from 'node:path';
-import { JetlabError } from '#domain/errors.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { LogLine } from '#domain/lab/node.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { RECORDED_TOPICS } from '#features/contract-names.ts';
 import type { RecordedTopic } from '#features/contracts.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';

@@ -3,9 +3,9 @@ import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:f
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { until } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import type { LoadStatus } from '#domain/lab/load.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { readReplay, writeReplay } from './replay-file.ts';
 import { TestRecording } from './testing/test-recording.ts';

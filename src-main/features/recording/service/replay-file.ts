@@ -5,8 +5,8 @@ import { basename } from 'node:path';
 import { setImmediate as turn } from 'node:timers/promises';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { z } from 'zod';
-import { JetlabError } from '#domain/errors.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { RECORDED_TOPICS } from '#features/contract-names.ts';
 import { contract } from '#features/contracts.ts';
 import { TimelineEvent } from '#features/event/model/event.ts';
@@ -15,7 +15,7 @@ import { applyFrame, type RecordedValues } from '../model/frames.ts';
 import { Recording, RecordingMark } from '../model/recording.ts';
 import { MAX_UNPACKED } from './bounds.ts';
 import { parseLines } from './lines.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /**
  * The format of a saved recording:

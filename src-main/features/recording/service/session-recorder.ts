@@ -1,7 +1,7 @@
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { gzip, gzipSync } from 'node:zlib';
-import type { LogLine } from '#domain/lab/node.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import type { Urgency } from '#platform/rpc/serve.ts';
 import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
 import { deltaOf, type Delta } from '../model/delta.ts';

@@ -1,14 +1,14 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { millis } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import { readDesignFile } from '#features/design/cli/design-file.ts';
 import { designSchemas } from '#features/design/model/payload-schemas.ts';
 import type { JsonSchemas, TrafficCheck } from '#features/message/model/payload-schema.ts';

@@ -1,6 +1,6 @@
 import { Option } from 'commander';
-import { commandError } from '#domain/command-errors.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { TakeBackPlan } from '../model/applied.ts';
 import { formatIrreversible, stepsToConfirm } from '../model/apply/permanent-steps.ts';
 import type { DesignStep } from '../model/reports.ts';

@@ -1,7 +1,7 @@
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import type { Lab } from '#cli/lab.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
 import { comparePrograms } from '../model/programs/compare-programs.ts';

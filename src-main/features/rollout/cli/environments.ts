@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { withLab } from '#cli/lab.ts';
 import { chosenConnection, openRegistry } from '#cli/local-connections.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { assetsText, readDesignFile } from '#features/design/cli/design-file.ts';
 import { valueText } from '#features/design/model/compare/value-text.ts';
 import { LAB } from '#features/design/model/environment.ts';

@@ -1,5 +1,5 @@
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { shownCommand, type CommandTarget } from '#features/codegen/model/shown-command.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import type { Design } from '#features/design/model/document.ts';

@@ -1,5 +1,5 @@
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { PHASE_LABELS, repeatedText } from '../model/rename/format.ts';
 import type { NameUsers, Rehearsal, RenamePlan } from '../model/rename/rename.ts';
 import type { Renaming } from '../model/rename/renaming.ts';

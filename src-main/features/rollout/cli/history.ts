@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatDateAndClock } from '#basics/text/elapsed.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatDateAndClock } from '#domain/text/elapsed.ts';
 import { wasInterrupted, type Applied } from '../model/applied.ts';
 import { rolloutError } from '../model/errors.ts';
 import { confirmOption, requireConfirmed } from './confirm-steps.ts';

@@ -1,10 +1,10 @@
 import type { Command } from 'commander';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { integer } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, waitFor, withLab } from '#cli/lab.ts';
 import { chosenConnection } from '#cli/local-connections.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { readDesignFile, writeDesignFile } from '#features/design/cli/design-file.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { rolloutError } from '../model/errors.ts';

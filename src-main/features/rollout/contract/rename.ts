@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { NameUsers, Rehearsal, RenamePhaseName, RenamePlan, RenamingInput } from '../model/rename/rename.ts';
 import { ApplyReport } from '../model/reports.ts';

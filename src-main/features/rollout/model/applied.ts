@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
-import { Actor } from '#domain/lab/node.ts';
+import { PlannedMapping, PlannedRole } from '#broker/cluster/access/model/roles.ts';
+import { Actor } from '#broker/cluster/lab/model/node.ts';
 import { Declared } from '#features/config/model/asset-change.ts';
 import { PlannedConsumer, PlannedStream } from '#features/design/model/document.ts';
 import { RenamePhaseName, RenamingInput } from './rename/rename.ts';

@@ -1,6 +1,6 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { isMqttStream } from '#domain/stream/mqtt-streams.ts';
-import { isSubset } from '#domain/subject/subject.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { isMqttStream } from '#basics/nats/mqtt-streams.ts';
+import { isSubset } from '#basics/subject/subject.ts';
 import { withoutServerFields, type LiveAssets } from '#features/design/model/compare/live.ts';
 import { emptyDesign, type Design, type Placeholder, type PlannedSubject } from '#features/design/model/document.ts';
 import { placeholderAccepts } from '#features/design/model/placeholder.ts';

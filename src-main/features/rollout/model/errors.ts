@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 import { formatRestore } from './apply/restore-text.ts';
 
 const catalogue = {
@@ -56,7 +56,7 @@ const catalogue = {
 /** Creates an error about applying a design, renaming subjects or simulating traffic. */
 export const rolloutError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     rollout: typeof catalogue;
   }

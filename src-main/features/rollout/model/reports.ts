@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
 
 const sinceEpoch = z.number().describe('milliseconds since the epoch');
 

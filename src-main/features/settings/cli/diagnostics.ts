@@ -1,7 +1,7 @@
 import type { Command } from 'commander';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Cli } from '#cli/cli.ts';
 import { withLab } from '#cli/lab.ts';
-import { isJetlabError } from '#domain/errors.ts';
 
 export function diagnosticsCommand(command: Command, cli: () => Cli): void {
   command.action(async () => {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { LogSettings } from '#domain/call/call-log.ts';
+import { LogSettings } from '#broker/observe/call/model/call-log.ts';
 import { AlertLevel } from '#features/health/model/alert.ts';
 
 /** What the first screen offers a newcomer: connect a program, draw a system, see a failover. */

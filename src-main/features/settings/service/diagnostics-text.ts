@@ -1,9 +1,9 @@
 import { open, readdir } from 'node:fs/promises';
 import { arch, cpus, homedir, release, totalmem } from 'node:os';
 import { join } from 'node:path';
-import { maskSecrets } from '#broker/config/index.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { NodeState } from '#domain/lab/node.ts';
+import { maskSecrets } from '#broker/cluster/config/index.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { WorkspaceFiles } from '#platform/workspace/paths.ts';
 

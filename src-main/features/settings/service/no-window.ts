@@ -1,4 +1,4 @@
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve } from '#platform/rpc/serve.ts';
 import { window } from '../contract/window.ts';

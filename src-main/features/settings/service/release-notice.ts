@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import type { Notices } from '#platform/workspace/notices.ts';
 import { RELEASE_ASKED_AT_KEY } from './store-keys.ts';

@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve } from '#platform/rpc/serve.ts';

@@ -1,6 +1,6 @@
 import type { Database } from 'better-sqlite3';
 import type { z } from 'zod';
-import { DEFAULT_LOG_MB } from '#domain/call/call-log.ts';
+import { DEFAULT_LOG_MB } from '#broker/observe/call/model/call-log.ts';
 import { parseJson, StateRows } from '#platform/workspace/state-rows.ts';
 import { Settings } from '../model/settings.ts';
 

@@ -1,7 +1,7 @@
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { formatJson } from '#domain/text/json-text.ts';
 import { configIn } from '#features/config/model/config-in.ts';
 import type { ReadProblem } from '#features/config/model/stream/read.ts';
 

@@ -1,9 +1,9 @@
+import { hasWildcard } from '#basics/subject/subject.ts';
+import { formatBytes, formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { hasWildcard } from '#domain/subject/subject.ts';
-import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import type { StreamSummary } from '../model/stream.ts';
 
 /** Formats the output of `jetlab streams`. */

@@ -1,5 +1,5 @@
+import { halfWildcard } from '#basics/subject/subject.ts';
 import type { Cli } from '#cli/cli.ts';
-import { halfWildcard } from '#domain/subject/subject.ts';
 
 /** Warns about subjects such as `orders>` and `orders*`, which the servers accept but treat as literal. */
 export function remarkHalfWildcards(cli: Cli, subjects: readonly string[]): void {

@@ -1,6 +1,6 @@
-import { natsError } from '#domain/nats-errors.ts';
-import { LinePositions } from '#domain/text/line-positions.ts';
-import { parseYamlDocuments } from '#domain/yaml/parse-yaml.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { LinePositions } from '#basics/text/line-positions.ts';
+import { parseYamlDocuments } from '#basics/yaml/parse-yaml.ts';
 import { readNack } from '#features/codegen/model/config/read-nack.ts';
 
 /**

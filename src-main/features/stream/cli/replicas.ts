@@ -1,6 +1,6 @@
+import { USUAL_REPLICAS, usualReplicasOf } from '#broker/cluster/lab/model/topology.ts';
 import { integer } from '#cli/arguments.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import { USUAL_REPLICAS, usualReplicasOf } from '#domain/lab/topology.ts';
 
 /** The `--replicas` option of the commands that create a bucket or a stream. */
 export const REPLICAS = [

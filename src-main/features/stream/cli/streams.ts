@@ -1,9 +1,9 @@
 import type { Command } from 'commander';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmStreamLoss } from '#cli/confirm-loss.ts';
 import { withLab } from '#cli/lab.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
 import { ARGUMENT_HELP, fieldValues, withFieldOptions } from '#features/config/cli/config-options.ts';
 import { streamFields, type StreamConfig } from '#features/config/model/stream/index.ts';

@@ -1,12 +1,12 @@
 import type { Command } from 'commander';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
 import { confirmDeletion, confirmEffects, confirmOption } from '#cli/confirm-loss.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { describeRepeats, EXPIRE_AT_ONCE } from '../model/restored.ts';
 
 export function undoCommand(command: Command, cli: () => Cli): void {

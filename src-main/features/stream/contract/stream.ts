@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import {
   Backup,

@@ -1,7 +1,7 @@
-import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts';
-import { storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { imagesOf, type AccountMapping } from '#domain/subject/transform/mapping.ts';
+import type { StreamConfig, StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { storedSubjects } from '#basics/subject/stored-subjects.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { imagesOf, type AccountMapping } from '#basics/subject/transform/mapping.ts';
 
 /** The streams and mappings that forward messages. */
 export interface Routes {

@@ -1,5 +1,5 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatCount, formatFew } from '#domain/text/count.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatCount, formatFew } from '#basics/text/count.ts';
 
 /** A stream of the same account that mirrors or sources another one. */
 export interface Copier {

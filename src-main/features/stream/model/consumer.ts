@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 
 const Position = z.object({ consumer_seq: z.number(), stream_seq: z.number(), last_active: z.string().nullable() });

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts';
+import type { StreamConfig, StreamSource } from '#basics/nats/stream-config/schema.ts';
 
 /** The facts about one mirror or source of a stream, compared with the origin that it copies from. */
 export const CopyFacts = z.object({

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'no-quorum': (d: { group: string; online: number; needed: number }) => ({
@@ -54,7 +54,7 @@ const catalogue = {
 /** Creates an error about streams. */
 export const streamError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     stream: typeof catalogue;
   }

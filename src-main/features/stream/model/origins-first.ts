@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 /** Orders streams so that each comes after the streams that it sources. A circle of sources is cut at one place. */
 export function originsFirst<T extends { config: Pick<StreamConfig, 'name' | 'sources'> }>(streams: readonly T[]): T[] {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 
 /** What a restore adds to its count of messages, if the stream has `max_age` or allows TTLs. */
 export const EXPIRE_AT_ONCE = 'The server deletes those that have reached max_age or their TTL by now.';

@@ -1,6 +1,6 @@
-import { isSubset } from '#domain/subject/subject.ts';
-import { formatFew } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 
 /** A setting that can make a stream lose its message schedules. `text` is a sentence that names the stream. */
 export interface ScheduleRisk {

@@ -1,4 +1,4 @@
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 
 /** Older servers respond with "no impl" (10064). */
 const SINCE = '2.15.0';

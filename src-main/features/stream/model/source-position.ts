@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 /**
  * Whether the stream would copy its sources from the start again after a restore. That happens if the stream has been

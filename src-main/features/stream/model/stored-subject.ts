@@ -1,5 +1,5 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { applyTransform, parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { applyTransform, parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
 
 /** The subject under which a stream stores a message, after its subject transform. */
 export function subjectIn(

@@ -1,7 +1,7 @@
-import { pollUntil } from '#broker/wait/index.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import { checkConsumerConfig } from '#features/config/model/consumer/check.ts';
 import { everyInsteadOfNone, filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';

@@ -1,8 +1,8 @@
-import { isJetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { checkStreamConfig } from '#features/config/model/stream/check.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { explained, LAB } from './format-refusal.ts';

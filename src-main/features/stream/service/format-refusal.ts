@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import type { ConfigProblem } from '#features/config/model/config-problem.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { natsError } from '#domain/nats-errors.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { openTaskConnection } from '#features/target/service/task-connection.ts';
 

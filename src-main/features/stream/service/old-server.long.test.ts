@@ -1,8 +1,8 @@
 import { beforeAll, describe, expect, test } from 'vitest';
+import { isKnownTo } from '#basics/nats/config-field.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { oldServerProgram, until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { isKnownTo } from '#domain/config/config-field.ts';
 import { CONSUMERS, STREAMS } from '#features/codegen/model/config/samples.ts';
 import { checkConsumerConfig, consumerFields } from '#features/config/model/consumer/index.ts';
 import { checkStreamConfig, streamFields } from '#features/config/model/stream/index.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { copiersOf, type Copier, type Listed } from '../model/broken-copies.ts';
 

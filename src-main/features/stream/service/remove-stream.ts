@@ -1,5 +1,5 @@
-import { isJetlabError, type JetlabError } from '#domain/errors.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { requireMetaQuorum } from './meta-quorum.ts';
 import { streamNames } from './stream-names.ts';

@@ -1,8 +1,8 @@
-import type { JetlabError } from '#domain/errors.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { plainName } from '#domain/text/plain-name.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { plainName } from '#basics/text/plain-name.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { isAssetName } from '#features/config/model/stream/checks/identity.ts';
 import { streamError } from '../model/errors.ts';
 

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { z } from 'zod';
-import { NodeName } from '#domain/lab/node.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { LastKnownStream, type StreamSummary } from '../model/stream.ts';
 
 /**

@@ -1,8 +1,8 @@
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { STREAM_OFFLINE } from '#domain/server-codes.ts';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { STREAM_OFFLINE } from '#basics/errors/server-codes.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { checkKnown } from '#features/config/model/stream/checks/known.ts';
 import type { ActionListener, FactsOf, TimelineAction } from '#features/event/service/with-timeline.ts';
 import { requireKnownToAll } from '#features/target/service/require-known-to-all.ts';

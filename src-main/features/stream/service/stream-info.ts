@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { StreamCopy, StreamDetail, StreamMove } from '../model/stream.ts';
 import { revisionOf, describeWithoutServer } from './own-config.ts';
 

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { waitUntil } from '#broker/wait/index.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
 import { noListener, withTimeline, type ActionListener } from '#features/event/service/with-timeline.ts';
 import { withStranded } from '#features/target/service/stranded.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';

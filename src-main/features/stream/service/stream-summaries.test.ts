@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { sampleGroup } from '#domain/lab/testing/samples.ts';
-import { Jsz } from '#domain/monitor/jsz.ts';
+import { sampleGroup } from '#broker/cluster/lab/model/testing/samples.ts';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { streamSummaries } from './stream-summaries.ts';
 

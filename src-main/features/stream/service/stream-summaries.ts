@@ -1,6 +1,6 @@
-import type { StreamDetail } from '#broker/monitor/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { StreamDetail } from '#broker/cluster/monitor/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { bestOf, holdings, isUntold, type NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { StreamSummary } from '../model/stream.ts';
 

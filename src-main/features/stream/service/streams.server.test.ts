@@ -1,10 +1,10 @@
 import { jetstream } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
+import { sampleGroup } from '#broker/cluster/lab/model/testing/samples.ts';
+import { deriveRaftGroups } from '#broker/cluster/raft/model/raft-groups.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
 import { openAccount } from '#core/testing/open-account.ts';
-import { deriveRaftGroups } from '#domain/lab/raft-groups.ts';
-import { sampleGroup } from '#domain/lab/testing/samples.ts';
 import { newStreamConfig, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { createStream } from './create-stream.ts';
 import { removeStream } from './remove-stream.ts';

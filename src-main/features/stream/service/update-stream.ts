@@ -1,5 +1,5 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { checkStreamConfig } from '#features/config/model/stream/check.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { streamError } from '../model/errors.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { Jsz } from '#broker/monitor/index.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { Jsz } from '#broker/cluster/monitor/index.ts';
 import { withCapacity } from './with-capacity.ts';
 
 const GB = 1024 ** 3;

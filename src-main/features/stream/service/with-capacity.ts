@@ -1,6 +1,6 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { checkStreamConfig } from '#features/config/model/stream/check.ts';
 import { freeOf, type NodeAnswer } from '#features/target/service/node-answers.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { AccountLimits } from '#domain/limits/account-limits.ts';
+import { AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 
 const limit = z.number().nullable().describe('null is no limit');
 

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'lab-only': (d: { what: string }) => ({
@@ -21,7 +21,7 @@ const catalogue = {
 /** Creates an error about what the servers of a target lack. */
 export const targetError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     target: typeof catalogue;
   }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
-import { ErrorValue } from '#domain/error-value.ts';
-import { RaftGroup } from '#domain/lab/raft.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
+import { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 
 const name = z.string();
 const rttMs = z.number().nullable().describe('milliseconds, as the server measured them last');

@@ -1,4 +1,4 @@
-import type { AccountExtras } from '#domain/access/lab-access.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 
 /** Reads and changes the account's subject mappings and users, which are part of the servers' configuration. */
 export interface AccountEditor {

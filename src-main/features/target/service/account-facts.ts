@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { readAccountLimits } from '#domain/limits/account-limits.ts';
+import { readAccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { userInfo } from '#platform/nats/user-info.ts';
 import type { AccountFacts } from '../model/account.ts';

@@ -1,6 +1,6 @@
-import { streamReadBy } from '#domain/api-subjects.ts';
-import { isJetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { streamReadBy } from '#basics/nats/api-subjects.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { userInfo } from '#platform/nats/user-info.ts';
 import { targetError } from '../model/errors.ts';

@@ -1,4 +1,4 @@
-import type { Advisory } from '#domain/lab/advisory.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
 
 /**
  * How many message sequences are remembered per consumer, to limit memory. The cap is acceptable because the count is

@@ -1,7 +1,7 @@
-import type { Jsz } from '#broker/monitor/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { consumerGroupId, META_GROUP, streamGroupId } from '#domain/lab/raft-view.ts';
-import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Jsz } from '#broker/cluster/monitor/index.ts';
+import { consumerGroupId, META_GROUP, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup, RaftMember } from '#broker/cluster/raft/model/raft.ts';
 
 type Placement = Pick<NonNullable<Jsz['meta_cluster']>, 'leader' | 'replicas'>;
 

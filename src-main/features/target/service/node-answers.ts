@@ -1,5 +1,5 @@
-import type { Jsz, StreamDetail, Varz } from '#broker/monitor/index.ts';
-import type { NodeName, NodeSnapshot } from '#domain/lab/node.ts';
+import type { NodeName, NodeSnapshot } from '#broker/cluster/lab/model/node.ts';
+import type { Jsz, StreamDetail, Varz } from '#broker/cluster/monitor/index.ts';
 
 /** A node's last report about its streams. */
 export interface NodeAnswer {

@@ -1,5 +1,5 @@
-import { compareVersions } from '#domain/config/config-field.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 import type { TargetPoller } from './target.ts';
 
 /**

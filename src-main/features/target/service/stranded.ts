@@ -1,5 +1,5 @@
-import { Jsz } from '#broker/monitor/index.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import { Jsz } from '#broker/cluster/monitor/index.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { silentGroup } from './group-of.ts';
 import type { NodeAnswer } from './node-answers.ts';
 import type { Target } from './target.ts';

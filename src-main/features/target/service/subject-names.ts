@@ -1,4 +1,4 @@
-import type { AccountExtras } from '#domain/access/lab-access.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 
 /**
  * Tells services which subject names a target uses now, while or after subjects are renamed. Implemented by the feature

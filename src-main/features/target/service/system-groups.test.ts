@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Jsz } from '#broker/monitor/index.ts';
+import { Jsz } from '#broker/cluster/monitor/index.ts';
 import { systemGroups } from './system-groups.ts';
 
 const report = (name: string, leader?: string) => ({

@@ -1,5 +1,5 @@
-import type { Jsz } from '#broker/monitor/index.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Jsz } from '#broker/cluster/monitor/index.ts';
 import type { TargetServers } from '../model/servers.ts';
 import { groupOf, groupOfFollowers, leaderlessGroup } from './group-of.ts';
 

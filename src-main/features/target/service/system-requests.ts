@@ -1,7 +1,7 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
-import { NodeMonitor, type MonitorSource } from '#broker/monitor/index.ts';
-import { text, textOrNull } from '#domain/monitor/lenient.ts';
+import { NodeMonitor, type MonitorSource } from '#broker/cluster/monitor/index.ts';
+import { text, textOrNull } from '#broker/cluster/monitor/model/lenient.ts';
 
 const Answer = z.object({ server: z.object({ id: text, name: text, ver: textOrNull, cluster: textOrNull }) });
 type Answering = z.infer<typeof Answer>['server'];

@@ -1,5 +1,5 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import { goDurationMs, type Jsz } from '#broker/monitor/index.ts';
+import { goDurationMs, type Jsz } from '#broker/cluster/monitor/index.ts';
 import type { RemoteServer, TargetServers } from '../model/servers.ts';
 import { systemGroups } from './system-groups.ts';
 import { pingServers, systemMonitor } from './system-requests.ts';

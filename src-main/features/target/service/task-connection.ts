@@ -1,7 +1,7 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import { waitUntil } from '#broker/wait/index.ts';
-import { translateClientError } from '#domain/client-errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { translateClientError } from '#basics/errors/client-errors.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { dial, type Server } from '#platform/nats/dial.ts';
 import { targetError } from '../model/errors.ts';
 import type { Target } from './target.ts';

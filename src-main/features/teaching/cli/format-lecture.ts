@@ -1,6 +1,6 @@
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import type { LectureSummary, LectureTrial, SceneSummary } from '../model/lecture/lecture.ts';
 
 /** Formats the output of `jetlab lecture list`. */

@@ -1,7 +1,7 @@
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { FileProblem } from '#basics/yaml/file-problem.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import type { FileProblem } from '#domain/yaml/file-problem.ts';
 import type { LessonProgress, LessonStepView, LessonSummary } from '../model/lesson/lesson.ts';
 import type { DrivenLesson } from '../service/lesson/drive-lesson.ts';
 

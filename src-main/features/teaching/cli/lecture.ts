@@ -1,11 +1,11 @@
 import type { Command } from 'commander';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
 import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, confirmFaults } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { OutputFile } from '#cli/output-file.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { stopsReplicas } from '../model/lesson/node-stops.ts';
 import { lectureLines, trialLines } from './format-lecture.ts';
 import { problemLines } from './format-lesson.ts';

@@ -1,13 +1,13 @@
 import { basename } from 'node:path';
 import type { Command } from 'commander';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import type { FileProblem } from '#basics/yaml/file-problem.ts';
 import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, confirmFaults } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { OutputFile } from '#cli/output-file.ts';
 import { readTextFile } from '#cli/text-file.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import type { FileProblem } from '#domain/yaml/file-problem.ts';
 import { stopsReplicas } from '../model/lesson/node-stops.ts';
 import { driveLesson } from '../service/lesson/drive-lesson.ts';
 import { drivenLines, lessonLines, problemLines, stepLines } from './format-lesson.ts';

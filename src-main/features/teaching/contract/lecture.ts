@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { FileProblem } from '#domain/yaml/file-problem.ts';
+import { FileProblem } from '#basics/yaml/file-problem.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { LectureRun, LectureSummary, LectureTrial } from '../model/lecture/lecture.ts';
 import { LessonId } from '../model/lesson/lesson-file.ts';

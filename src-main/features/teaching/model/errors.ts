@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'lesson-invalid': (d: { name: string; problems: { line: number; column: number; text: string }[] }) => ({
@@ -108,7 +108,7 @@ const catalogue = {
 /** Creates an error about lessons, lectures and classes. */
 export const teachingError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     teaching: typeof catalogue;
   }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { EventKind } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { captionAt, firstSentence, nextCaption, readingMs } from './caption.ts';

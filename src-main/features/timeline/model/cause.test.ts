@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { FaultKind } from '#domain/lab/fault.ts';
-import { sampleEvent } from '#domain/lab/testing/samples.ts';
+import type { FaultKind } from '#broker/cluster/fault/model/fault.ts';
+import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { EventKind } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { causeOf } from './cause.ts';

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'event-unknown': (d: { id: number }) => ({
@@ -10,7 +10,7 @@ const catalogue = {
 /** Creates an error about the timeline. */
 export const timelineError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     timeline: typeof catalogue;
   }

@@ -1,4 +1,4 @@
-import { isTerminatedByDeletion, type Advisory } from '#domain/lab/advisory.ts';
+import { isTerminatedByDeletion, type Advisory } from '#broker/cluster/raft/model/advisory.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { describeAdvisory } from './format-advisory.ts';
 import type { Recorder } from './recorder.ts';

@@ -1,6 +1,6 @@
-import { formatShape } from '#domain/lab/lab-shape.ts';
-import { operationOfEvent, type NodeOperation } from '#domain/lab/node-operations.ts';
-import type { Actor, NodeName } from '#domain/lab/node.ts';
+import { formatShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import { operationOfEvent, type NodeOperation } from '#broker/cluster/lab/model/node-operations.ts';
+import type { Actor, NodeName } from '#broker/cluster/lab/model/node.ts';
 import { formatByActor } from '#features/event/model/format-actor.ts';
 import type { TimelineAction } from '#features/event/service/with-timeline.ts';
 

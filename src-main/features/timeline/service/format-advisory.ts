@@ -1,4 +1,4 @@
-import { isTerminatedByDeletion, type Advisory, type AdvisoryKind } from '#domain/lab/advisory.ts';
+import { isTerminatedByDeletion, type Advisory, type AdvisoryKind } from '#broker/cluster/raft/model/advisory.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 
 interface Words {

@@ -1,4 +1,4 @@
-import { formatShape } from '#domain/lab/lab-shape.ts';
+import { formatShape } from '#broker/cluster/lab/model/lab-shape.ts';
 import type { Job, TimelineAction } from '#features/event/service/with-timeline.ts';
 
 const NOUNS = {

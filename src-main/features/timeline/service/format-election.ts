@@ -1,5 +1,5 @@
-import { operationOfEvent } from '#domain/lab/node-operations.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { operationOfEvent } from '#broker/cluster/lab/model/node-operations.ts';
 import { kindInfo, type EventKind } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 

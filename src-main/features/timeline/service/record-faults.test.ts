@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import type { Injection } from '#domain/lab/fault.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import { FaultRecorder } from './record-faults.ts';
 import { LabRecorder } from './record-lab.ts';
 import { madeKill } from './testing/made-injection.ts';

@@ -1,7 +1,7 @@
-import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
-import { operationOfEvent } from '#domain/lab/node-operations.ts';
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { FaultRecipe, Injection } from '#broker/cluster/fault/model/fault.ts';
+import { operationOfEvent } from '#broker/cluster/lab/model/node-operations.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { EventKind } from '#features/event/model/event-kinds.ts';
 import { formatByActor } from '#features/event/model/format-actor.ts';
 import { describeNodeOperation } from './format-action.ts';

@@ -1,8 +1,8 @@
-import type { Advisory } from '#domain/lab/advisory.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { explainElection } from '#features/election/model/explain.ts';
 import type { Election } from '#features/election/model/observed.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';

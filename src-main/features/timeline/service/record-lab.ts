@@ -1,8 +1,8 @@
-import type { Advisory } from '#domain/lab/advisory.ts';
-import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { Actor, NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { LabListener } from '#features/cluster/service/lab-listener.ts';
 import type { Election } from '#features/election/model/observed.ts';
 import type { EventKind } from '#features/event/model/event-kinds.ts';

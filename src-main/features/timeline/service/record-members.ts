@@ -1,14 +1,14 @@
-import type { Actor } from '#domain/lab/node.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import {
   formatChange,
   formatLoadVerdict,
   formatResult,
   interruptedNoticeId,
   isImpaired,
-} from '#domain/member/format.ts';
-import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
-import { nodeOfChange } from '#domain/member/plan-input.ts';
+} from '#broker/cluster/member/model/format.ts';
+import type { MemberOperation, MemberPlan } from '#broker/cluster/member/model/member-change.ts';
+import { nodeOfChange } from '#broker/cluster/member/model/plan-input.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { formatByActor } from '#features/event/model/format-actor.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
 import type { Recorder } from './recorder.ts';

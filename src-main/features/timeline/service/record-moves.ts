@@ -1,5 +1,5 @@
-import type { Advisory, AdvisoryKind } from '#domain/lab/advisory.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { Advisory, AdvisoryKind } from '#broker/cluster/raft/model/advisory.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { Recorder } from './recorder.ts';
 
 const CREATIONS = new Set<AdvisoryKind>(['stream-created', 'consumer-created']);

@@ -1,7 +1,7 @@
-import type { NodeName } from '#domain/lab/node.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import type { Program, ProgramGap } from '#domain/program/program.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
+import type { Program, ProgramGap } from '#broker/observe/program/model/program.ts';
 import type { Recorder } from './recorder.ts';
 import { withStandstill } from './with-standstill.ts';
 

@@ -1,6 +1,6 @@
 import { uptime } from 'node:os';
-import { Emitter } from '#domain/emitter.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { Emitter } from '#basics/emitter.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import type { Recorder } from './recorder.ts';
 
 const POLL_MS = 1_000;

@@ -1,8 +1,8 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import type { Advisory } from '#domain/lab/advisory.ts';
-import type { NodeState } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { KILLED, sampleGroup } from '#domain/lab/testing/samples.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
+import { KILLED, sampleGroup } from '#broker/cluster/lab/model/testing/samples.ts';
+import type { Advisory } from '#broker/cluster/raft/model/advisory.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { kindInfo, type EventKind } from '#features/event/model/event-kinds.ts';
 import { StoredEventKind } from '#features/event/model/event.ts';
 import { causeOf } from '../model/cause.ts';

@@ -1,4 +1,4 @@
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { stopsAll } from '../model/cause-tables.ts';
 import type { Recorder } from './recorder.ts';

@@ -1,5 +1,5 @@
+import type { ListedTrace, Trace } from '#broker/observe/trace/model/trace.ts';
 import type { Lab } from '#cli/lab.ts';
-import type { ListedTrace, Trace } from '#domain/trace/trace.ts';
 import { traceError } from '../model/errors.ts';
 
 /**

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import type { Trace, TraceList } from '#broker/observe/trace/model/trace.ts';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import type { Trace, TraceList } from '#domain/trace/trace.ts';
 
 const TRACE_ID = '5f0c3a9e71d24b68a3e19c7742d0b6e1';
 

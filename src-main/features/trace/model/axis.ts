@@ -1,5 +1,5 @@
-import { formatLength } from '#domain/text/elapsed.ts';
-import type { Trace } from '#domain/trace/trace.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { Trace } from '#broker/observe/trace/model/trace.ts';
 
 /** A time in which nothing began or ended, drawn shorter than it was. `from` and `to` are places from 0 to 1. */
 export interface Fold {

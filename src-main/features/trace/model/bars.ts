@@ -1,6 +1,6 @@
-import { lengthOf } from '#domain/trace/trace-text.ts';
-import type { Incident, Span } from '#domain/trace/trace.ts';
-import { isFailedSend } from '#domain/trace/way.ts';
+import { lengthOf } from '#broker/observe/trace/model/trace-text.ts';
+import type { Incident, Span } from '#broker/observe/trace/model/trace.ts';
+import { isFailedSend } from '#broker/observe/trace/model/way.ts';
 import type { Axis } from './axis.ts';
 
 /** How one row of the waterfall is drawn, on screen and in a picture. Places are in pixels. */

@@ -1,5 +1,5 @@
-import { defineErrors } from '#domain/errors.ts';
-import type { TraceStart } from '#domain/trace/trace.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
+import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
 
 const catalogue = {
   'trace-unknown': (d: { start: TraceStart }) => {
@@ -33,7 +33,7 @@ const catalogue = {
 /** Creates an error about a trace. */
 export const traceError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     trace: typeof catalogue;
   }

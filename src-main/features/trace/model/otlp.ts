@@ -1,5 +1,5 @@
-import { fnv1a } from '#domain/subject/transform/partition.ts';
-import { describeTie, nameOfSpan, type Incident, type Span, type Trace } from '#domain/trace/trace.ts';
+import { fnv1a } from '#basics/subject/transform/partition.ts';
+import { describeTie, nameOfSpan, type Incident, type Span, type Trace } from '#broker/observe/trace/model/trace.ts';
 
 /* The JSON encoding of OTLP's `ExportTraceServiceRequest`, with the attributes of OpenTelemetry's messaging conventions. */
 

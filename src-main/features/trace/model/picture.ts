@@ -1,9 +1,9 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { withShortIds } from '#domain/text/short-ids.ts';
-import { svgText } from '#domain/text/svg-text.ts';
-import { figuresOf, MAX_INDENT, shownProgramOf } from '#domain/trace/trace-text.ts';
-import { describeTie, type Incident, type Span, type Trace } from '#domain/trace/trace.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { withShortIds } from '#basics/text/short-ids.ts';
+import { svgText } from '#basics/text/svg-text.ts';
+import { figuresOf, MAX_INDENT, shownProgramOf } from '#broker/observe/trace/model/trace-text.ts';
+import { describeTie, type Incident, type Span, type Trace } from '#broker/observe/trace/model/trace.ts';
 import { axisOf, type Axis } from './axis.ts';
 import { barOf } from './bars.ts';
 

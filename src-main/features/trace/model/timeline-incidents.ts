@@ -1,6 +1,6 @@
-import { operationOfEvent } from '#domain/lab/node-operations.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { Incident } from '#domain/trace/trace.ts';
+import { operationOfEvent } from '#broker/cluster/lab/model/node-operations.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
+import type { Incident } from '#broker/observe/trace/model/trace.ts';
 import { kindInfo } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { formatByActor } from '#features/event/model/format-actor.ts';

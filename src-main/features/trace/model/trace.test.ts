@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { traceOf } from '#domain/trace/summary.ts';
-import { traceLines } from '#domain/trace/trace-text.ts';
-import type { Span, Trace } from '#domain/trace/trace.ts';
+import { traceOf } from '#broker/observe/trace/model/summary.ts';
+import { traceLines } from '#broker/observe/trace/model/trace-text.ts';
+import type { Span, Trace } from '#broker/observe/trace/model/trace.ts';
 import { axisOf } from './axis.ts';
 import { otlpOf } from './otlp.ts';
 import { pictureOf } from './picture.ts';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { Trace, type ListedTrace, type TraceQuery } from '#domain/trace/trace.ts';
+import { Trace, type ListedTrace, type TraceQuery } from '#broker/observe/trace/model/trace.ts';
 
 /** The file with the traces of a case, in the case and in the workspace that was opened from it. */
 export const SAVED_TRACES = 'traces.json';

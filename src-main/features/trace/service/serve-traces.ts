@@ -1,9 +1,9 @@
 import { join } from 'node:path';
-import { askSpans, mappingsOf } from '#broker/trace/ask.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { streamFactsIn, type TraceFacts } from '#domain/trace/facts.ts';
-import { traceOf } from '#domain/trace/summary.ts';
-import type { Trace, TraceList, TraceQuery, TraceStart } from '#domain/trace/trace.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { askSpans, mappingsOf } from '#broker/observe/trace/ask.ts';
+import { streamFactsIn, type TraceFacts } from '#broker/observe/trace/model/facts.ts';
+import { traceOf } from '#broker/observe/trace/model/summary.ts';
+import type { Trace, TraceList, TraceQuery, TraceStart } from '#broker/observe/trace/model/trace.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { callError } from '#features/program/model/errors.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';

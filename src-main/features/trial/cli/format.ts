@@ -1,6 +1,6 @@
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
 import { EXAMPLE } from '../model/advice.ts';
 import {
   FIGURE_TITLES,

@@ -1,6 +1,6 @@
+import { formatLength } from '#basics/text/elapsed.ts';
 import { terminalLine } from '#cli/format/style.ts';
 import type { Output } from '#cli/output.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import type { SituationResult } from '../model/report.ts';
 
 const BAR = 20;

@@ -1,5 +1,5 @@
-import { html, htmlPage } from '#broker/page/index.ts';
-import { formatDateAndClock, formatLength } from '#domain/text/elapsed.ts';
+import { html, htmlPage } from '#basics/page/index.ts';
+import { formatDateAndClock, formatLength } from '#basics/text/elapsed.ts';
 import { EXAMPLE } from '../model/advice.ts';
 import {
   FIGURE_TITLES,

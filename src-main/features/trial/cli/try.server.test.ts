@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import { until } from '#broker/testing/index.ts';
 import { ASKED, type CliLab } from '#cli/testing/run-cli.ts';
-import type { WatchedProgram } from '#domain/program/program.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
 import { accusations, commandOf, programsLab, tryProgram } from './testing/programs.ts';
 

@@ -1,5 +1,5 @@
-import { isKeyWrite, isObjectChunk, isObjectWrite } from '#domain/program/ledger.ts';
-import type { Mistake, MistakeKind } from '#domain/program/verdict.ts';
+import { isKeyWrite, isObjectChunk, isObjectWrite } from '#broker/observe/program/model/ledger.ts';
+import type { Mistake, MistakeKind } from '#broker/observe/verdict/model/verdict.ts';
 
 /** Explains why a program's behaviour is a mistake, and how to fix it. */
 export interface Advice {

@@ -1,6 +1,6 @@
-import { found, notChecked, ruledOut, type CheckResult } from '#domain/check-result.ts';
-import type { Harm, ProgramVerdict, Work } from '#domain/program/verdict.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { found, notChecked, ruledOut, type CheckResult } from '#basics/check/check-result.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { Harm, ProgramVerdict, Work } from '#broker/observe/verdict/model/verdict.ts';
 import type { Played } from './played.ts';
 
 /** The kinds of harm that have a column in the trial's result table, in the order of the columns. */

@@ -1,4 +1,4 @@
-import { defineErrors } from '#domain/errors.ts';
+import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'program-not-tried': (d: { reason: string; wayOut: string }) => ({
@@ -10,7 +10,7 @@ const catalogue = {
 /** Creates an error about `jetlab try`. */
 export const trialError = defineErrors(catalogue);
 
-declare module '#domain/errors.ts' {
+declare module '#basics/errors/errors.ts' {
   interface Catalogues {
     trial: typeof catalogue;
   }

@@ -1,8 +1,8 @@
-import { formatMessage } from '#domain/program/format-trip.ts';
-import type { Harm } from '#domain/program/verdict.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
-import { junitReport } from '#domain/text/junit.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { junitReport } from '#basics/text/junit.ts';
+import { formatMessage } from '#broker/cluster/fault/model/format-trip.ts';
+import type { Harm } from '#broker/observe/verdict/model/verdict.ts';
 import { COUNTED, countOf } from './checks.ts';
 import type { ExplainedMistake, SituationResult, TrialReport } from './report.ts';
 

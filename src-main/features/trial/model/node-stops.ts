@@ -1,4 +1,4 @@
-import type { SituationId } from '#domain/program/situations.ts';
+import type { SituationId } from '#broker/observe/verdict/model/situations.ts';
 
 /** How a trial stops nodes, for the question about the streams in memory. */
 export const STOPS_NODE = { cause: 'The trial stops a node', stops: 'in-turn' } as const;

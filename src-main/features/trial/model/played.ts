@@ -1,6 +1,6 @@
-import type { CheckResult } from '#domain/check-result.ts';
-import type { SituationId } from '#domain/program/situations.ts';
-import type { Mistake, ProgramVerdict } from '#domain/program/verdict.ts';
+import type { CheckResult } from '#basics/check/check-result.ts';
+import type { SituationId } from '#broker/observe/verdict/model/situations.ts';
+import type { Mistake, ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 
 /** What happened in one situation. */
 export interface Played {

@@ -1,5 +1,5 @@
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import { isUnseen, type Checks } from './checks.ts';
 import type { SituationResult, TrialReport } from './report.ts';
 

@@ -1,4 +1,4 @@
-import { HARM_OF, type Harm, type Mistake } from '#domain/program/verdict.ts';
+import { HARM_OF, type Harm, type Mistake } from '#broker/observe/verdict/model/verdict.ts';
 import type { Allowed } from '#features/program/model/try-settings.ts';
 import { adviceOn, type Advice } from './advice.ts';
 import { checksOf, type Checks } from './checks.ts';

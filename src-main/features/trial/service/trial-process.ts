@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
-import type { ErrorValue } from '#domain/error-value.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorValue } from '#basics/errors/error-value.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { CANCEL_BY_INPUT } from '#platform/workspace/cancel-by-input.ts';
 import type { TrialRun } from '../contract.ts';

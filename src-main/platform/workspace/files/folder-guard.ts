@@ -1,6 +1,6 @@
 import { readlinkSync, realpathSync } from 'node:fs';
 import nodePath, { join, parse, relative, resolve, sep } from 'node:path';
-import { fileError } from '#domain/text/file-errors.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 
 /** The most symbolic links that are followed in one path, because they can form a cycle. Linux has the same limit. */
 const MAX_LINKS = 40;

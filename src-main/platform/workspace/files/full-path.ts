@@ -1,6 +1,6 @@
 import { homedir } from 'node:os';
 import { isAbsolute } from 'node:path';
-import { fileError } from '#domain/text/file-errors.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 
 /**
  * Expands a leading `~` in a path that the user typed. Refuses relative paths, because the user does not know in which

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
 import { link, mkdir, open, stat, unlink, type FileHandle } from 'node:fs/promises';
 import { join } from 'node:path';
-import { move, unwritable } from '#broker/files/index.ts';
-import { fileError } from '#domain/text/file-errors.ts';
+import { move, unwritable } from '#basics/node/files/index.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import { numbered } from './file-name.ts';
 
 const MAX_NUMBERS = 10_000;

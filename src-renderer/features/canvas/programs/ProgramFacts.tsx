@@ -1,5 +1,5 @@
-import { formatLength } from '#domain/text/elapsed.ts';
-import type { ListedTrace, TraceStart } from '#domain/trace/trace.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { ListedTrace, TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { rateText } from '#features/design/model/system/drawing.ts';
 import { TraceDialog } from '#renderer/features/program/index.ts';
 import { useTopic } from '#renderer/host/index.ts';

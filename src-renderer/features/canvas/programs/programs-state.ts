@@ -1,6 +1,6 @@
 import { useState, useEffect, useMemo } from 'react';
 import { create } from 'zustand';
-import type { TraceStart } from '#domain/trace/trace.ts';
+import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { wayOfTrace } from '#features/canvas/model/programs/trace-way.ts';
 import type { Canvas } from '#features/design/model/gesture/gesture.ts';
 import type { Emphasis } from '#features/design/model/system/draw.ts';

@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { stopAll } from '#renderer/actions/lab/index.ts';
 import { useShownMoment } from '#renderer/state/now.ts';

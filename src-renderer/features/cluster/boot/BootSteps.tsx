@@ -1,4 +1,4 @@
-import type { BootStep } from '#domain/lab/lab.ts';
+import type { BootStep } from '#broker/cluster/lab/model/lab.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon, type IconName } from '#renderer/ui/Icon.tsx';
 import { viewStep } from './boot-view.ts';

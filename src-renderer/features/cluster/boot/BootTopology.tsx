@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Plate } from '#renderer/ui/Plate.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { BootStep } from '#domain/lab/lab.ts';
+import type { BootStep } from '#broker/cluster/lab/model/lab.ts';
 import { viewStep } from './boot-view.ts';
 
 const now = 100_000;

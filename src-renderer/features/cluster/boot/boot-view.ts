@@ -1,4 +1,4 @@
-import type { BootStep, BootStepId, LabSnapshot } from '#domain/lab/lab.ts';
+import type { BootStep, BootStepId, LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { bytes } from '#renderer/ui/figures.ts';
 import { length } from '#renderer/ui/times.ts';
 

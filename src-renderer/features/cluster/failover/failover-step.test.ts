@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LoadStatus } from '#domain/lab/load.ts';
-import { sampleGroup } from '#domain/lab/testing/samples.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import { sampleGroup } from '#broker/cluster/lab/model/testing/samples.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { failoverStep } from './failover-step.ts';
 
 const kill = { recipe: { kind: 'node.kill' }, nodes: ['n1'], startedAt: 2_000, endedAt: null } as unknown as Injection;

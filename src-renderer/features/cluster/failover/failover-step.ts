@@ -1,7 +1,7 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LoadStatus } from '#domain/lab/load.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 
 export type FailoverStep =
   | { at: 'kill'; leader: NodeName }

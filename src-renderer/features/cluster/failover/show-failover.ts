@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import { nanos } from '#domain/text/duration.ts';
+import { nanos } from '#basics/text/duration.ts';
 import { availability, defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { startAll } from '#renderer/actions/lab/index.ts';
 import { ordersExample } from '#renderer/features/stream/index.ts';

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { connectionHelp } from '#features/codegen/model/connection-snippets.ts';
 import type { FirstStep } from '#features/settings/model/settings.ts';

@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { reachableUrl } from '#features/cluster/model/client-urls.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { useHost } from '#renderer/host/index.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { JoinSnapshot } from '#domain/lab/lab.ts';
+import type { JoinSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { LinkFaultsPanel, siteTarget, touching } from '#renderer/features/fault/index.ts';
 import { LogView } from '#renderer/features/monitor/index.ts';
 import { useClusterView, type LinkTab } from '#renderer/state/cluster-view.ts';

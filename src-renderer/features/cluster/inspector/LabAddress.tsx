@@ -1,4 +1,4 @@
-import type { LabSnapshot } from '#domain/lab/lab.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { reachableUrl } from '#features/cluster/model/client-urls.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';

@@ -1,4 +1,4 @@
-import type { LinkSnapshot } from '#domain/lab/lab.ts';
+import type { LinkSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import { LinkFaultsPanel, markLink } from '#renderer/features/fault/index.ts';
 import { LogView } from '#renderer/features/monitor/index.ts';
 import { useClusterView, type LinkTab } from '#renderer/state/cluster-view.ts';

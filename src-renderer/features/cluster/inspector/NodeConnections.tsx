@@ -1,4 +1,4 @@
-import type { ClientConnection } from '#domain/lab/node.ts';
+import type { ClientConnection } from '#broker/cluster/lab/model/node.ts';
 import { formatRtt } from '#renderer/features/monitor/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,4 +1,4 @@
-import type { RaftLog } from '#domain/lab/raft.ts';
+import type { RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { count } from '#renderer/ui/figures.ts';
 import { TableHead } from '#renderer/ui/TableHead.tsx';
 import { describeLeaderReport, lagOf, peerSentence, formatState } from './log-bars.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { RaftLog } from '#domain/lab/raft.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { ObservedEntries } from '#renderer/features/election/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RaftLog, RaftPeer } from '#domain/lab/raft.ts';
+import type { RaftLog, RaftPeer } from '#broker/cluster/raft/model/raft.ts';
 import { describeLeaderReport, lagOf, layoutLog, peerSentence, describeVote } from './log-bars.ts';
 
 type Reported = Extract<RaftPeer['word'], { at: 'told' }>['peer'];

@@ -1,4 +1,4 @@
-import type { RaftLog, RaftPeer } from '#domain/lab/raft.ts';
+import type { RaftLog, RaftPeer } from '#broker/cluster/raft/model/raft.ts';
 import { count } from '#renderer/ui/figures.ts';
 
 /**

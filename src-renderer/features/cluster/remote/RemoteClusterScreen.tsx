@@ -1,4 +1,4 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { RemoteServer, TargetServers } from '#features/target/model/servers.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';

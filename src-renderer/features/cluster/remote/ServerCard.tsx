@@ -1,4 +1,4 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { RemoteServer } from '#features/target/model/servers.ts';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { bytes, count, percent } from '#renderer/ui/figures.ts';

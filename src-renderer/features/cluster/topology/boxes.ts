@@ -1,4 +1,4 @@
-import type { LabSite } from '#domain/lab/lab-shape.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
 
 export interface Point {
   x: number;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { NAMED_SHAPES, sitesOf, type JoinedShape } from '#domain/lab/lab-shape.ts';
-import { routeLinksOf } from '#domain/lab/port-block.ts';
+import { NAMED_SHAPES, sitesOf, type JoinedShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import { routeLinksOf } from '#broker/cluster/ports/model/port-block.ts';
 import { boxesOf } from '../testing/topology-boxes.ts';
 import { overlap } from './boxes.ts';
 import { layoutSites } from './layout-sites.ts';

@@ -1,4 +1,4 @@
-import type { LabSite } from '#domain/lab/lab-shape.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
 import { CARD, LABEL_HEIGHT, TUCK, type Box, type LinkLine, type SiteFrame, type TopologyGeometry } from './boxes.ts';
 
 /** The gap between two rows, which leaves space for the label of a link. */

@@ -1,4 +1,4 @@
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { runningVersions } from './running-versions.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { NodeName } from '#domain/lab/node.ts';
-import { SERVER_LINES } from '#domain/lab/server-version.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import { SERVER_LINES } from '#broker/cluster/server/model/server-version.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';

@@ -1,5 +1,5 @@
-import { compareVersions } from '#domain/config/config-field.ts';
-import type { NodeName, NodeSnapshot } from '#domain/lab/node.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import type { NodeName, NodeSnapshot } from '#broker/cluster/lab/model/node.ts';
 
 /** The versions that the running nodes report, oldest first, with their nodes. */
 export function runningVersions(nodes: readonly NodeSnapshot[]): { version: string; nodes: NodeName[] }[] {

@@ -1,4 +1,4 @@
-import type { NodeName } from '#domain/lab/node.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import type { World } from '#renderer/state/world.ts';

@@ -1,4 +1,4 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
 import { formatChoice } from '#features/config/model/format-choice.ts';
 import type { FieldIds } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';

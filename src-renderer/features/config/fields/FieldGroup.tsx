@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isKnownTo } from '#domain/config/config-field.ts';
+import { isKnownTo } from '#basics/nats/config-field.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import type { AnyField } from '../config-draft.ts';
 import styles from './FieldGroup.module.css';

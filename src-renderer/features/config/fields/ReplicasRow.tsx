@@ -1,4 +1,4 @@
-import { quorumOf, tolerates } from '#domain/lab/topology.ts';
+import { quorumOf, tolerates } from '#broker/cluster/lab/model/topology.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { ReplicaChoice } from '#renderer/ui/ReplicaChoice.tsx';
 import type { AnyField } from '../config-draft.ts';

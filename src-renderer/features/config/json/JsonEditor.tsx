@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { formatJson } from '#domain/text/json-text.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { configIn } from '#features/config/model/config-in.ts';
 import { CodeEditor } from '#renderer/ui/code-editor/CodeEditor.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';

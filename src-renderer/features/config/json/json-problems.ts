@@ -2,7 +2,7 @@ import type { EditorProblem } from '#renderer/ui/code-editor/editor-text.ts';
 import type { Config } from '../config-draft.ts';
 import type { FormProblem } from '../problem.ts';
 import { scanJson } from './scan-json.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 export type ReadConfig = { at: 'read'; config: Config } | { at: 'unreadable'; problems: EditorProblem[] };
 

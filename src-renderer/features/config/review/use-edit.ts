@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
 import { useHost, useWork } from '#renderer/host/index.ts';
 import { useUnsaved } from '#renderer/ui/unsaved.ts';

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { resultNote } from '#renderer/features/message/publish/index.ts';
 import { useAnswer, useHost } from '#renderer/host/index.ts';

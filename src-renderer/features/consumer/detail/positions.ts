@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 
 /** A consumer's position in its stream, in sequences. */
 export interface Mark {

@@ -1,4 +1,4 @@
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { GroupPlates } from '#renderer/features/cluster/plates/index.ts';

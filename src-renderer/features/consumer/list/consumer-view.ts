@@ -1,4 +1,4 @@
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { ChipKind } from '#renderer/ui/Chip.tsx';
 import type { IconName } from '#renderer/ui/Icon.tsx';

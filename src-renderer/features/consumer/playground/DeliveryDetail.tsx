@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { isLastDelivery } from '#features/config/model/consumer/redeliveries.ts';
 import type { Answer, Delivery } from '#features/consumer/model/playground.ts';
 import { InlinePayload } from '#renderer/features/message/publish/index.ts';

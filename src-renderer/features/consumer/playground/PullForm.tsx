@@ -1,5 +1,5 @@
 import { useState, type FormEvent } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
 import type { PlaygroundState } from '#features/consumer/model/playground.ts';
 import { usePrefilled } from '#renderer/state/prefill.ts';

@@ -1,4 +1,4 @@
-import { parseDuration } from '#domain/text/duration.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { UnitInput } from '#renderer/ui/UnitInput.tsx';

@@ -1,6 +1,6 @@
-import { formatCount } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { consumerCode } from '#features/codegen/model/config/index.ts';
 import {
   checkConsumerConfig,

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 import {
   consumerFields,
   diffConsumerConfig,

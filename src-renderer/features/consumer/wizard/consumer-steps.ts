@@ -1,4 +1,4 @@
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { consumerFields, type ConsumerConfig, type ConsumerField } from '#features/config/model/consumer/index.ts';
 import { formatChoice } from '#features/config/model/format-choice.ts';
 import { isChanged, stepStates, type DraftState, type FormProblem } from '#renderer/features/config/index.ts';

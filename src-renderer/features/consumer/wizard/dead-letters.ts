@@ -1,5 +1,5 @@
-import { isSubset } from '#domain/subject/subject.ts';
-import { nanos } from '#domain/text/duration.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { nanos } from '#basics/text/duration.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';

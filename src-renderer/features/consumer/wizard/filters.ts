@@ -1,4 +1,4 @@
-import { checkSubject } from '#domain/subject/subject.ts';
+import { checkSubject } from '#basics/subject/subject.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 
 /** The filters of a configuration that are valid subjects. */

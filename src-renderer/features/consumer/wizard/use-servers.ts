@@ -1,4 +1,4 @@
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useServerCount } from '#renderer/state/world.ts';
 

@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import { valueNow } from '#renderer/features/files/value-now.ts';

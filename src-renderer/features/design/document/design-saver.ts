@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { trackUnsaved } from '#renderer/ui/unsaved.ts';
 import { printBeside } from '../lint/lint-store.ts';

@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { streamSubjects } from '#features/design/model/document.ts';
 import { addItem } from '#features/design/model/edit/items.ts';
 import { streamNameFor } from '#features/design/model/lint/fixes.ts';

@@ -1,4 +1,4 @@
-import { nanos } from '#domain/text/duration.ts';
+import { nanos } from '#basics/text/duration.ts';
 import { acceptProposal, adviseDesign } from '#features/design/model/advice/advise.ts';
 import { emptyDesign, type Design, type Placeholder, type PlannedStream } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { useDesign } from './design-state.ts';
 import { openDesign } from './open-design.ts';

@@ -1,4 +1,4 @@
-import type { ConfigField } from '#domain/config/config-field.ts';
+import type { ConfigField } from '#basics/nats/config-field.ts';
 import { readConfig, showConfig } from './config-text.ts';
 import { ValueField } from './ValueField.tsx';
 

@@ -1,4 +1,4 @@
-import { writeBytes } from '#domain/text/bytes.ts';
+import { writeBytes } from '#basics/text/bytes.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { setField } from '#features/design/model/edit/items.ts';
 import { USUAL_LIMITS, type LimitName } from '#features/design/model/lint/limits.ts';

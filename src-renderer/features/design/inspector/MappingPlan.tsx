@@ -1,7 +1,7 @@
-import type { PlannedMapping } from '#domain/access/roles.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { mappingShares } from '#domain/subject/transform/mapping.ts';
-import { describeTransformProblem, parseTransform } from '#domain/subject/transform/transform.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { mappingShares } from '#basics/subject/transform/mapping.ts';
+import { describeTransformProblem, parseTransform } from '#basics/subject/transform/transform.ts';
+import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import { updateItem } from '#features/design/model/edit/items.ts';
 import { sampleSubject } from '#features/design/model/placeholder.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,7 +1,7 @@
 import { useMemo } from 'react';
-import { isSubset } from '#domain/subject/subject.ts';
-import { mapSubject } from '#domain/subject/transform/mapping.ts';
-import { partitionCounts } from '#domain/subject/transform/partition.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { mapSubject } from '#basics/subject/transform/mapping.ts';
+import { partitionCounts } from '#basics/subject/transform/partition.ts';
 import { sampleSubject } from '#features/design/model/placeholder.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { count, percent } from '#renderer/ui/figures.ts';

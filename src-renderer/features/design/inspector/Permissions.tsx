@@ -1,4 +1,4 @@
-import { mayPublish, maySubscribe, type Decision } from '#domain/subject/permission.ts';
+import { mayPublish, maySubscribe, type Decision } from '#basics/subject/permission.ts';
 import { permissionsOf } from '#features/design/model/match/match-test.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { cx } from '#renderer/ui/cx.ts';

@@ -1,5 +1,5 @@
 import { useMemo } from 'react';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import {
   consumerFilters,
   consumerName,

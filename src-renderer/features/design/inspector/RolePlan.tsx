@@ -1,4 +1,4 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { updateItem } from '#features/design/model/edit/items.ts';
 import { renameRole } from '#features/design/model/edit/rename-item.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,8 +1,8 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { valueInFile } from '#features/design/model/text/print.ts';
 
 /** Formats a configuration value for a text input: `7d`, `1.5 GB`, `a.>, b.>`. Empty if there is no value. */

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
 import type { LimitName } from '#features/design/model/lint/limits.ts';
 
 /** Parses the text of a limit's input. An empty text gives the value `null`, which means the default limit. */

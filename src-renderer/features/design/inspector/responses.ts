@@ -1,4 +1,4 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 
 type Responses = PlannedRole['allow_responses'];
 

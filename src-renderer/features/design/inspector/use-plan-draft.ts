@@ -1,5 +1,5 @@
 import { useState, type KeyboardEvent } from 'react';
-import { checkSubject } from '#domain/subject/subject.ts';
+import { checkSubject } from '#basics/subject/subject.ts';
 import { withPatch } from '#features/design/model/edit/items.ts';
 import {
   isChanged,

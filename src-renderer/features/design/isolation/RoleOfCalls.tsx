@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { UsedSubjects } from '#domain/call/used-subjects.ts';
+import type { UsedSubjects } from '#broker/observe/call/model/used-subjects.ts';
 import { emptyDesign } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { permissionLines, putRoleOfCalls, roleNameOf } from '#features/design/model/isolation/role-of-calls.ts';

@@ -1,4 +1,4 @@
-import type { LabLimits } from '#domain/limits/limits.ts';
+import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import { adviseDesign } from '#features/design/model/advice/advise.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { applyChange, type Change } from '#features/design/model/edit/change.ts';

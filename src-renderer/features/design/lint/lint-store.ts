@@ -1,5 +1,5 @@
 import { create } from 'zustand';
-import type { LabLimits } from '#domain/limits/limits.ts';
+import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Change } from '#features/design/model/edit/change.ts';
 import { announce } from '#renderer/ui/announcer.ts';

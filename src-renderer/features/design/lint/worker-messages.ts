@@ -1,4 +1,4 @@
-import type { LabLimits } from '#domain/limits/limits.ts';
+import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import type { Advice } from '#features/design/model/advice/advise.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Change, EditStep } from '#features/design/model/edit/change.ts';

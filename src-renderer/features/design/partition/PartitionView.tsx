@@ -1,6 +1,6 @@
 import { useMemo, useRef, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { keysOf } from '#features/design/model/partition/keyed-subjects.ts';
 import {

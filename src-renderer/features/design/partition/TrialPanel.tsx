@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { formatKill, describeVerdict } from '#features/design/model/partition/format.ts';
 import { trialOf, type PartitionPlan } from '#features/design/model/partition/propose.ts';

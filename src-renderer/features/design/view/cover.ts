@@ -1,4 +1,4 @@
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import {
   consumerFilters,
   consumerName,

@@ -1,4 +1,4 @@
-import { tokenOf } from '#domain/subject/tokens.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
 import { type Design, type Placeholder, type PlannedSubject } from '#features/design/model/document.ts';
 import { subjectsUnder, tokenTreeOf, type TokenTree } from '#features/design/model/tree/token-tree.ts';
 import { count } from '#renderer/ui/figures.ts';

@@ -1,4 +1,4 @@
-import type { Sample } from '#domain/experiment/experiment.ts';
+import type { Sample } from '#broker/experiment/model/experiment.ts';
 import { count } from '#renderer/ui/figures.ts';
 import { length } from '#renderer/ui/times.ts';
 import { bandLength, type ChartedRun } from './chart-view.ts';

@@ -1,5 +1,5 @@
 import { scaleLinear } from 'd3-scale';
-import type { Band, ExperimentRun, Mark, Sample } from '#domain/experiment/experiment.ts';
+import type { Band, ExperimentRun, Mark, Sample } from '#broker/experiment/model/experiment.ts';
 import { areaPath, linePath } from '#renderer/ui/chart-lines.ts';
 import { length } from '#renderer/ui/times.ts';
 import {

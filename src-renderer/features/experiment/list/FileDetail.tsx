@@ -1,4 +1,4 @@
-import type { ExperimentEntry, LabNeed, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentEntry, LabNeed, RunSummary } from '#broker/experiment/model/experiment.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { FileButtons } from '#renderer/features/files/FileButtons.tsx';
 import { useFileText, type FileText } from '#renderer/features/files/use-file-text.ts';

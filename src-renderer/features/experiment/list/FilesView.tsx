@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import type { ExperimentEntry, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentEntry, RunSummary } from '#broker/experiment/model/experiment.ts';
 import { FileBrowser } from '#renderer/features/files/FileBrowser.tsx';
 import { NoMatch } from '#renderer/features/files/NoMatch.tsx';
 import { useTopic } from '#renderer/host/index.ts';

@@ -1,4 +1,4 @@
-import type { ExperimentEntry } from '#domain/experiment/experiment.ts';
+import type { ExperimentEntry } from '#broker/experiment/model/experiment.ts';
 import { toastRefusal } from '#renderer/actions/toast-refusal.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';

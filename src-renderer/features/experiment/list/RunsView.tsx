@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import type { RunSummary } from '#domain/experiment/experiment.ts';
+import type { RunSummary } from '#broker/experiment/model/experiment.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { ExperimentEntry } from '#domain/experiment/experiment.ts';
+import type { ExperimentEntry } from '#broker/experiment/model/experiment.ts';
 import { sampleSummary } from '../sample-run.ts';
 import { freeFileName, groupEntries, lastRunOf } from './entry-list.ts';
 

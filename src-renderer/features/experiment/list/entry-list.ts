@@ -1,4 +1,4 @@
-import type { ExperimentEntry, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentEntry, RunSummary } from '#broker/experiment/model/experiment.ts';
 
 export interface EntryGroup {
   title: string;

@@ -1,4 +1,4 @@
-import type { ExperimentRun, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, RunSummary } from '#broker/experiment/model/experiment.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';

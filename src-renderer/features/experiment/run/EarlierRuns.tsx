@@ -1,4 +1,4 @@
-import type { ExperimentRun, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, RunSummary } from '#broker/experiment/model/experiment.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';

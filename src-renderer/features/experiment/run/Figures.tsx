@@ -1,4 +1,4 @@
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import styles from './Figures.module.css';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { toastRefusal } from '#renderer/actions/toast-refusal.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,5 +1,5 @@
 import { useRef } from 'react';
-import type { ExperimentRun, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, RunSummary } from '#broker/experiment/model/experiment.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react';
-import type { StepStatus } from '#domain/experiment/experiment.ts';
+import type { StepStatus } from '#broker/experiment/model/experiment.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { seconds } from '../chart/chart-text.ts';

@@ -1,4 +1,4 @@
-import type { ExperimentRun, LiveResult } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, LiveResult } from '#broker/experiment/model/experiment.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { count } from '#renderer/ui/figures.ts';

@@ -1,4 +1,4 @@
-import type { GapStory } from '#domain/experiment/experiment.ts';
+import type { GapStory } from '#broker/experiment/model/experiment.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { length } from '#renderer/ui/times.ts';

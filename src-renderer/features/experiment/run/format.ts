@@ -1,5 +1,11 @@
-import type { VerdictWord } from '#domain/experiment/experiment-verdict.ts';
-import type { ExperimentRun, GapStory, LiveResult, RunSummary, StepStatus } from '#domain/experiment/experiment.ts';
+import type { VerdictWord } from '#broker/experiment/model/experiment-verdict.ts';
+import type {
+  ExperimentRun,
+  GapStory,
+  LiveResult,
+  RunSummary,
+  StepStatus,
+} from '#broker/experiment/model/experiment.ts';
 import { count } from '#renderer/ui/figures.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { length } from '#renderer/ui/times.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { isReadable, Unreadable } from '#renderer/actions/lab/index.ts';

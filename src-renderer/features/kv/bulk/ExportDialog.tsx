@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { KvExportFormat } from '#features/kv/model/kv-bulk.ts';
 import { checkKeyPattern } from '#features/kv/model/kv-key.ts';
 import { describeMasked } from '#features/message/model/masked-secrets.ts';

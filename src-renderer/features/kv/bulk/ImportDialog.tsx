@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { uploadText } from '#features/kv/contract/upload.ts';
 import { importFormatOf, importLimit, requireImportSize } from '#features/kv/model/import-format.ts';
 import type { KvExisting, KvImportFormat, KvImportPlan } from '#features/kv/model/kv-bulk.ts';

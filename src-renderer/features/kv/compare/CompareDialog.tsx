@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { uploadText } from '#features/kv/contract/upload.ts';
 import { kvError } from '#features/kv/model/errors.ts';

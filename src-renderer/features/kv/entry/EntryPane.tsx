@@ -1,6 +1,6 @@
 import { useState, type KeyboardEvent } from 'react';
-import { isJetlabError } from '#domain/errors.ts';
-import { nanosFromWire, parseDuration } from '#domain/text/duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { nanosFromWire, parseDuration } from '#basics/text/duration.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
 import { ttlText } from '#features/message/model/ttl.ts';

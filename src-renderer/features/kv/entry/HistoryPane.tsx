@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
 import type { KvRevision } from '#features/kv/model/kv-entry.ts';
 import { ShowTrace } from '#renderer/state/ShowTrace.tsx';

@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useRef } from 'react';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { count, counted } from '#renderer/ui/figures.ts';

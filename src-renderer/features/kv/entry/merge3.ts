@@ -1,6 +1,6 @@
 import { diffArrays } from 'diff';
-import { mergeFields, readDocument } from '#domain/text/json-fields.ts';
-import { formatJson } from '#domain/text/json-text.ts';
+import { mergeFields, readDocument } from '#basics/text/json-fields.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 
 /** The result of a line-by-line three-way merge, like that of `diff3`. */
 export interface Merged {

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import { isJetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { putValue } from '#features/kv/contract/upload.ts';
 import type { KvEntry } from '#features/kv/model/kv-entry.ts';
 import { ttlText } from '#features/message/model/ttl.ts';

@@ -1,4 +1,4 @@
-import { formatJson } from '#domain/text/json-text.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { bytesOf } from '#renderer/ui/base64.ts';
 import { hexLines } from '#renderer/ui/hex.ts';
 

@@ -1,5 +1,5 @@
-import { Emitter } from '#domain/emitter.ts';
-import type { ErrorData } from '#domain/errors.ts';
+import { Emitter } from '#basics/emitter.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { KvKeysItem } from '#features/kv/model/kv-entry.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
 import { errorOf } from '../error-of.ts';

@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 import type { MessageDetail, StreamFacts } from '#features/message/model/message.ts';
 import type { DecodedPayload } from '#features/message/model/payload.ts';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { MessageDetail } from '#features/message/model/message.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 

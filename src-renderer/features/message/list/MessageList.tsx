@@ -1,5 +1,5 @@
 import { useEffect, useEffectEvent, useId, useLayoutEffect, type KeyboardEvent, type PointerEvent } from 'react';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
 import { count } from '#renderer/ui/figures.ts';
 import { useSize } from '#renderer/ui/use-size.ts';
 import { ItemLine } from './ItemLine.tsx';

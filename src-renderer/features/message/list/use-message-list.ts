@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { MessageRow, ReadFrom, StreamFacts } from '#features/message/model/message.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { forget, learn, NOTHING, rowAt, type Known } from './known-messages.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';

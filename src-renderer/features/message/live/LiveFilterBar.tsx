@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { checkSubject } from '#domain/subject/subject.ts';
+import { checkSubject } from '#basics/subject/subject.ts';
 import type { LiveFilter, LiveStatus } from '#features/message/model/live.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { count, counted } from '#renderer/ui/figures.ts';

@@ -1,5 +1,5 @@
 import { useId, useState, type FormEvent } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { usePrefilled } from '#renderer/state/prefill.ts';

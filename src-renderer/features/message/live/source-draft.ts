@@ -1,4 +1,4 @@
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 
 /** The fields, as the user typed them, of the form that adds a subject or stream to the tail. */

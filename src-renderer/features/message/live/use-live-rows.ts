@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { LiveRow, LiveStatus } from '#features/message/model/live.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { useLive } from './live-store.ts';

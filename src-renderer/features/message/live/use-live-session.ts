@@ -1,5 +1,5 @@
 import { useCallback, useEffect } from 'react';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { LiveFilter, LiveSource, LiveStatus } from '#features/message/model/live.ts';
 import { toastRefusal } from '#renderer/actions/toast-refusal.ts';
 import { useConnection, useHost, useTopic } from '#renderer/host/index.ts';

@@ -1,6 +1,6 @@
 import { useMemo, useRef, type ChangeEvent, type ReactNode } from 'react';
-import { requireFileSize } from '#domain/text/file-limit.ts';
-import { formatJson } from '#domain/text/json-text.ts';
+import { requireFileSize } from '#basics/text/file-limit.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { TEMPLATE_FIELDS } from '#features/message/model/message-template.ts';
 import { PAYLOAD_FILE } from '#features/message/model/payload-limit.ts';
 import { toastRefusal } from '#renderer/actions/toast-refusal.ts';

@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { visibleParts } from '#domain/text/visible-text.ts';
+import { visibleParts } from '#basics/text/visible-text.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';

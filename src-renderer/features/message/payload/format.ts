@@ -1,5 +1,5 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { DecodedPayload, Packing, PayloadForm } from '#features/message/model/payload.ts';
 
 export const formLabels: Record<PayloadForm, string> = {

@@ -1,6 +1,6 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatJson } from '#domain/text/json-text.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { fieldsAsDigits } from '#features/message/model/message-template.ts';
 import { base64Of, bytesOf } from '#renderer/ui/base64.ts';
 import { hexLines } from '#renderer/ui/hex.ts';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { DecodedPayload, PayloadForm, PayloadSource } from '#features/message/model/payload.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { firstChoice, type ViewChoice } from './view-choice.ts';

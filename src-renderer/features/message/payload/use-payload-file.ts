@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { PayloadSource } from '#features/message/model/payload.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { bytesOf } from '#renderer/ui/base64.ts';

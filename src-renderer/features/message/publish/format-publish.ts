@@ -1,4 +1,4 @@
-import { hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
+import { hasWildcard, subjectMatches } from '#basics/subject/subject.ts';
 import { ackRemark } from '#features/message/model/ack-remark.ts';
 import { judgeReply } from '#features/message/model/judge-reply.ts';
 import { parseTemplate } from '#features/message/model/message-template.ts';
@@ -7,7 +7,7 @@ import { PublishPlan, type PublishResult, type PublishRunStatus } from '#feature
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { latency } from '#renderer/ui/times.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** Returns the names of the streams that would store a message on this subject. */
 export function streamsTaking(subject: string, streams: readonly Pick<StreamSummary, 'name' | 'subjects'>[]): string[] {

@@ -1,4 +1,4 @@
-import { shellWord } from '#domain/text/shell-word.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import type { World } from '#renderer/state/world.ts';
 import { openPublishTo, publishDrawer, usePublish } from './publish-store.ts';

@@ -1,4 +1,4 @@
-import { parseTime } from '#domain/text/moment.ts';
+import { parseTime } from '#basics/text/moment.ts';
 import type { SearchQuery } from '#features/message/model/message.ts';
 
 /** The search conditions as typed. Empty fields are ignored. */

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { checkSubject } from '#domain/subject/subject.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { checkSubject } from '#basics/subject/subject.ts';
 import { describeMasked } from '#features/message/model/masked-secrets.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

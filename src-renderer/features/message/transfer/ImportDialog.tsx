@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { TransferJob } from '#features/message/model/transfer.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { TransferJob } from '#features/message/model/transfer.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { count } from '#renderer/ui/figures.ts';

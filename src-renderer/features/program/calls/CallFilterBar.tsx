@@ -1,4 +1,4 @@
-import type { CallKind } from '#domain/call/call.ts';
+import type { CallKind } from '#broker/observe/call/model/call.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { count, counted } from '#renderer/ui/figures.ts';

@@ -1,5 +1,5 @@
-import type { CallDetail, CallFrame } from '#domain/call/call.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import type { CallDetail, CallFrame } from '#broker/observe/call/model/call.ts';
 import { bytesOf } from '#renderer/ui/base64.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { counted } from '#renderer/ui/figures.ts';

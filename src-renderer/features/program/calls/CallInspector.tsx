@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import { KEPT_BYTES, type Call, type CallDetail, type CallFrame } from '#domain/call/call.ts';
+import { KEPT_BYTES, type Call, type CallDetail, type CallFrame } from '#broker/observe/call/model/call.ts';
 import { InlinePayload, publishDrawer } from '#renderer/features/message/publish/index.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';

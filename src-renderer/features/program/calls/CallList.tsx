@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useEffect, useId, useLayoutEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
-import type { CallFilter } from '#domain/call/call-log.ts';
+import type { CallFilter } from '#broker/observe/call/model/call-log.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import styles from './CallList.module.css';
 import { CallRow, ROW } from './CallRow.tsx';

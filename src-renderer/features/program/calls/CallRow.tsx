@@ -1,7 +1,7 @@
 import { memo } from 'react';
-import type { Call } from '#domain/call/call.ts';
-import { withShortIds } from '#domain/text/short-ids.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { withShortIds } from '#basics/text/short-ids.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import type { Call } from '#broker/observe/call/model/call.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';

@@ -1,5 +1,5 @@
-import type { Caller, LogOverview } from '#domain/call/call-log.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import type { Caller, LogOverview } from '#broker/observe/call/model/call-log.ts';
 import { describeLacks } from '#features/program/model/log-reach.ts';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { count } from '#renderer/ui/figures.ts';

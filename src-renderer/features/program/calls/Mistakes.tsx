@@ -1,5 +1,5 @@
-import type { CallMistake } from '#domain/call/call-log.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import type { CallMistake } from '#broker/observe/call/model/call-log.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { filterCalls, useCalls } from './calls-store.ts';

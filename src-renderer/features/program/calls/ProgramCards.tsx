@@ -1,4 +1,4 @@
-import type { Caller } from '#domain/call/call-log.ts';
+import type { Caller } from '#broker/observe/call/model/call-log.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { callsPath } from '#renderer/state/paths.ts';
 import { cx } from '#renderer/ui/cx.ts';

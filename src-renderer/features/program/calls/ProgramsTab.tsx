@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { callersNamed, type LogOverview } from '#domain/call/call-log.ts';
+import { callersNamed, type LogOverview } from '#broker/observe/call/model/call-log.ts';
 import { LiveTabs } from '#renderer/features/message/live/index.ts';
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

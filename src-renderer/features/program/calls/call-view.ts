@@ -1,4 +1,4 @@
-import type { Call, CallFrame } from '#domain/call/call.ts';
+import type { Call, CallFrame } from '#broker/observe/call/model/call.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 
 /** The durations between which a bar grows. */

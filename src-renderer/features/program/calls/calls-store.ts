@@ -1,6 +1,6 @@
 import { create } from 'zustand';
-import type { CallFilter } from '#domain/call/call-log.ts';
-import type { CallKind } from '#domain/call/call.ts';
+import type { CallFilter } from '#broker/observe/call/model/call-log.ts';
+import type { CallKind } from '#broker/observe/call/model/call.ts';
 
 interface CallsView {
   search: string;

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { CallFilter, CallPage } from '#domain/call/call-log.ts';
+import type { CallFilter, CallPage } from '#broker/observe/call/model/call-log.ts';
 import { useTopic } from '#renderer/host/index.ts';
 
 /** Pages begin at multiples of this, so that a short scroll needs no new one. A page has three times as many rows. */

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Call } from '#domain/call/call.ts';
+import type { Call } from '#broker/observe/call/model/call.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { tracePath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';

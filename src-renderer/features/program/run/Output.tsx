@@ -1,5 +1,5 @@
 import { useLayoutEffect, useRef } from 'react';
-import type { Call } from '#domain/call/call.ts';
+import type { Call } from '#broker/observe/call/model/call.ts';
 import type { OutputLine } from '#features/program/model/runner.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { Section } from '#renderer/ui/Inspector.tsx';

@@ -1,4 +1,4 @@
-import type { Debugged, DebugMode } from '#domain/program/debug.ts';
+import type { Debugged, DebugMode } from '#broker/observe/program/model/debug.ts';
 import type { Host } from '#features/contracts.ts';
 import { MAX_INSTANCES, type RunnerProgram } from '#features/program/model/runner.ts';
 import { useAnswer, useHost } from '#renderer/host/index.ts';

@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 
 /** Runs a command of the host, and shows its error as a toast. */

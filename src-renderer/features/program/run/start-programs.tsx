@@ -1,4 +1,4 @@
-import { visibleText } from '#domain/text/visible-text.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
 import type { Host, InputOf } from '#features/contracts.ts';
 import type { RunnerProgram } from '#features/program/model/runner.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

@@ -1,6 +1,6 @@
-import { visibleText } from '#domain/text/visible-text.ts';
-import { lengthOf } from '#domain/trace/trace-text.ts';
-import { describeTie, nameOfSpan, type Span, type Trace } from '#domain/trace/trace.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import { lengthOf } from '#broker/observe/trace/model/trace-text.ts';
+import { describeTie, nameOfSpan, type Span, type Trace } from '#broker/observe/trace/model/trace.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { callsPath, consumerPath, streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';

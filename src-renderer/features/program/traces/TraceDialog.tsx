@@ -1,5 +1,5 @@
 import { useState, type ReactNode } from 'react';
-import type { TraceStart } from '#domain/trace/trace.ts';
+import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { TraceExports } from './TraceExports.tsx';

@@ -1,5 +1,5 @@
-import { traceLines } from '#domain/trace/trace-text.ts';
-import type { Trace } from '#domain/trace/trace.ts';
+import { traceLines } from '#broker/observe/trace/model/trace-text.ts';
+import type { Trace } from '#broker/observe/trace/model/trace.ts';
 import { otlpOf } from '#features/trace/model/otlp.ts';
 import { LIGHT, pictureOf, type Colours } from '#features/trace/model/picture.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
-import { withShortIds } from '#domain/text/short-ids.ts';
-import type { TraceStart } from '#domain/trace/trace.ts';
+import { withShortIds } from '#basics/text/short-ids.ts';
+import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { tracePath, TRACES } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';

@@ -1,7 +1,7 @@
-import { withShortIds } from '#domain/text/short-ids.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
-import { figuresOf } from '#domain/trace/trace-text.ts';
-import type { Trace } from '#domain/trace/trace.ts';
+import { withShortIds } from '#basics/text/short-ids.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import { figuresOf } from '#broker/observe/trace/model/trace-text.ts';
+import type { Trace } from '#broker/observe/trace/model/trace.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';

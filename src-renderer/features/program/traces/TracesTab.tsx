@@ -1,7 +1,7 @@
 import { useDeferredValue, useState } from 'react';
-import { withShortIds } from '#domain/text/short-ids.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
-import type { ListedTrace, TraceList } from '#domain/trace/trace.ts';
+import { withShortIds } from '#basics/text/short-ids.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import type { ListedTrace, TraceList } from '#broker/observe/trace/model/trace.ts';
 import { LiveTabs } from '#renderer/features/message/live/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { tracePath } from '#renderer/state/paths.ts';

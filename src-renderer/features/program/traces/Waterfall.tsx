@@ -1,6 +1,6 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
 import { useEffect, useId, useMemo, useRef, type KeyboardEvent } from 'react';
-import type { Trace } from '#domain/trace/trace.ts';
+import type { Trace } from '#broker/observe/trace/model/trace.ts';
 import { axisOf } from '#features/trace/model/axis.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { cx } from '#renderer/ui/cx.ts';

@@ -1,7 +1,7 @@
-import { withShortIds } from '#domain/text/short-ids.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
-import { MAX_INDENT, shownProgramOf } from '#domain/trace/trace-text.ts';
-import { describeTie, nameOfSpan, type Incident, type Span, type Trace } from '#domain/trace/trace.ts';
+import { withShortIds } from '#basics/text/short-ids.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
+import { MAX_INDENT, shownProgramOf } from '#broker/observe/trace/model/trace-text.ts';
+import { describeTie, nameOfSpan, type Incident, type Span, type Trace } from '#broker/observe/trace/model/trace.ts';
 import type { Axis } from '#features/trace/model/axis.ts';
 import { barOf } from '#features/trace/model/bars.ts';
 import { cx } from '#renderer/ui/cx.ts';

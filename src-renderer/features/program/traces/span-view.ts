@@ -1,5 +1,5 @@
-import { hasNextSibling, MAX_INDENT } from '#domain/trace/trace-text.ts';
-import type { Incident, Span, Tie, Trace } from '#domain/trace/trace.ts';
+import { hasNextSibling, MAX_INDENT } from '#broker/observe/trace/model/trace-text.ts';
+import type { Incident, Span, Tie, Trace } from '#broker/observe/trace/model/trace.ts';
 
 export type TraceRow = Span | Incident;
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { Trace, TraceStart } from '#domain/trace/trace.ts';
+import type { Trace, TraceStart } from '#broker/observe/trace/model/trace.ts';
 import { useTopic } from '#renderer/host/index.ts';
 
 /**

@@ -1,6 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { environmentNames, environmentOn } from '#features/design/model/environment.ts';
 import { endedSubjects } from '#features/rollout/model/apply/ended-subjects.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { valueText } from '#features/design/model/compare/value-text.ts';
 import { environmentOn } from '#features/design/model/environment.ts';
 import { isEqual, type EnvironmentRow, type EnvironmentTable } from '#features/rollout/model/apply/environments.ts';

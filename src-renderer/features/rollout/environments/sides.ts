@@ -1,4 +1,4 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { environmentNames } from '#features/design/model/environment.ts';
 import type { EnvironmentSide } from '#features/rollout/model/apply/environments.ts';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { PHASE_LABELS, repeatedText } from '#features/rollout/model/rename/format.ts';
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { currentTarget } from '#renderer/state/route.ts';

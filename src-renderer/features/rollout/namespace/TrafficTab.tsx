@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { fieldLines } from '#features/rollout/model/traffic/payload-shape.ts';
 import type { TrafficReport, TrafficWatch } from '#features/rollout/model/traffic/traffic.ts';
 import { createDesign } from '#renderer/features/design/document/design-files.ts';

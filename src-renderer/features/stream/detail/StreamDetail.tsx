@@ -1,5 +1,5 @@
 import type { ComponentType } from 'react';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { ConsumersOfStream } from '#renderer/features/consumer/index.ts';
 import { MessagesTab } from '#renderer/features/message/index.ts';

@@ -1,4 +1,4 @@
-import { completeSubject } from '#domain/subject/complete.ts';
+import { completeSubject } from '#basics/subject/complete.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { ActionButton, ActionMenu, menuEntry } from '#renderer/actions/index.ts';

@@ -1,7 +1,7 @@
-import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatBytes, formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { withStreamDefaults, type StreamConfig } from '#features/config/model/stream/index.ts';
 
 /** How much of one stream limit is used. `share` is `null` if the limit is not set. */

@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { useTopic, type HostClient } from '#renderer/host/index.ts';
 import { currentPath, navigate } from '#renderer/state/route.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';

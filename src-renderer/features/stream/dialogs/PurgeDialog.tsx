@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { commandHere } from '#renderer/state/command-target.ts';
 import { useWorld } from '#renderer/state/world.ts';

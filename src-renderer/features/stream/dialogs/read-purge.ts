@@ -1,5 +1,5 @@
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
 import type { Purge } from '#features/stream/model/stream.ts';
 
 /** The fields of the purge dialog as typed. */

@@ -1,5 +1,5 @@
 import { memo, useState } from 'react';
-import type { LabPhase } from '#domain/lab/lab.ts';
+import type { LabPhase } from '#broker/cluster/lab/model/lab.ts';
 import { Unreadable } from '#renderer/actions/lab/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { DataTable, type Sort } from '#renderer/ui/DataTable.tsx';

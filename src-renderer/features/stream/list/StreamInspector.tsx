@@ -1,4 +1,4 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { replicasOf } from './replica-roles.ts';
 

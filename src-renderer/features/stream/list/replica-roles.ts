@@ -1,4 +1,4 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { PlateRole } from '#renderer/ui/Plate.tsx';
 

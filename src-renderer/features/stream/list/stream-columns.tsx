@@ -1,5 +1,5 @@
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { HealthMark } from '#renderer/features/health/index.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

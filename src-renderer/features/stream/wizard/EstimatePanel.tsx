@@ -1,5 +1,5 @@
-import { checkSubject } from '#domain/subject/subject.ts';
-import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
+import { checkSubject } from '#basics/subject/subject.ts';
+import { formatBytes, formatLimitBytes } from '#basics/text/bytes.ts';
 import type { StreamConfig, Traffic } from '#features/config/model/stream/index.ts';
 import { useCall } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';

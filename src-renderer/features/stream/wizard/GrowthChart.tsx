@@ -1,6 +1,6 @@
 import { scaleLinear } from 'd3-scale';
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { shownSeconds, timeTicks, type Growth } from './growth.ts';
 import styles from './GrowthChart.module.css';
 

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { streamFields, type StreamConfig } from '#features/config/model/stream/index.ts';
 import {
   ChosenFields,

@@ -1,6 +1,6 @@
-import { compareVersions } from '#domain/config/config-field.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { AccountLimits } from '#domain/limits/account-limits.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 import type { StreamIntentId, StreamCheckContext } from '#features/config/model/stream/index.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 

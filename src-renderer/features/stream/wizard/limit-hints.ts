@@ -1,5 +1,5 @@
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import {
   estimateStream,
   withStreamDefaults,

@@ -1,5 +1,5 @@
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { streamFields, withStreamDefaults, type StreamConfig } from '#features/config/model/stream/index.ts';
 import { isChanged, stepStates, type DraftState, type FormProblem } from '#renderer/features/config/index.ts';
 import type { Step } from '#renderer/ui/Steps.tsx';

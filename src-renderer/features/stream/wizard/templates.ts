@@ -1,4 +1,4 @@
-import { nanos } from '#domain/text/duration.ts';
+import { nanos } from '#basics/text/duration.ts';
 import type { StreamConfig, StreamIntentId } from '#features/config/model/stream/index.ts';
 
 interface Template {

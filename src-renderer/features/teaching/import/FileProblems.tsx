@@ -1,4 +1,4 @@
-import type { FileProblem } from '#domain/yaml/file-problem.ts';
+import type { FileProblem } from '#basics/yaml/file-problem.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import styles from './Import.module.css';
 

@@ -1,7 +1,7 @@
 import { useState } from 'react';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
-import type { FileProblem } from '#domain/yaml/file-problem.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { FileProblem } from '#basics/yaml/file-problem.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { announce } from '#renderer/ui/announcer.ts';

@@ -1,8 +1,8 @@
 import { join } from 'node:path';
-import { ACCESS_FOLDER, accountId, CALLOUT_FILES, calloutIssuer } from '#broker/config/index.ts';
-import { waitUntil } from '#broker/wait/index.ts';
-import { LAB_ACCOUNT } from '#domain/access/access.ts';
-import { CALLOUT_ACCOUNT, CALLOUT_SUBJECT, CALLOUT_USER } from '#domain/access/callout.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
+import { LAB_ACCOUNT } from '#broker/cluster/access/model/access.ts';
+import { CALLOUT_ACCOUNT, CALLOUT_SUBJECT, CALLOUT_USER } from '#broker/cluster/access/model/callout.ts';
+import { ACCESS_FOLDER, accountId, CALLOUT_FILES, calloutIssuer } from '#broker/cluster/config/index.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { NO_LOGIN_HELP } from '#features/codegen/model/login/login-help.ts';

@@ -3,11 +3,11 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { credsAuthenticator, nkeys, type ConnectionOptions } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
 import { until } from '#broker/testing/index.ts';
 import { textOfCallLog } from '#core/testing/call-log-text.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
 import { calloutSample } from '../../model/callout-sample.ts';
 import type { CalloutHelp } from '../../model/callout.ts';
 

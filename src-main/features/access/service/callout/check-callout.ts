@@ -1,8 +1,8 @@
 import { nkeys } from '@nats-io/transport-node';
-import type { LabAccess } from '#domain/access/lab-access.ts';
-import { compareVersions } from '#domain/config/config-field.ts';
-import type { JetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import type { LabAccess } from '#broker/cluster/access/model/lab-access.ts';
 
 /**
  * The first server version with `allowed_accounts`. Outside operator mode, the lab needs that option to exempt its own

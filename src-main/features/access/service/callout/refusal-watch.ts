@@ -1,10 +1,10 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
-import { accountId, calloutLogin, maskSecrets, userId } from '#broker/config/index.ts';
-import type { Login } from '#broker/login/index.ts';
-import { CALLOUT_ACCOUNT, CALLOUT_SUBJECT, SENTINEL_USER } from '#domain/access/callout.ts';
-import { accountsOf } from '#domain/access/lab-access.ts';
-import { compareVersions } from '#domain/config/config-field.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import { CALLOUT_ACCOUNT, CALLOUT_SUBJECT, SENTINEL_USER } from '#broker/cluster/access/model/callout.ts';
+import { accountsOf } from '#broker/cluster/access/model/lab-access.ts';
+import { accountId, calloutLogin, maskSecrets, userId } from '#broker/cluster/config/index.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { Server } from '#platform/nats/dial.ts';
 import { LOCAL_PACE, PinnedConnection } from '#platform/nats/pinned-connection.ts';

@@ -1,5 +1,5 @@
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { valueOf } from '#cli/lab.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import {
   checkConsumerConfig,
   consumerFields,

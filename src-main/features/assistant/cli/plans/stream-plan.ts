@@ -1,7 +1,7 @@
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { valueOf } from '#cli/lab.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
 import {
   checkStreamConfig,
   diffStreamConfig,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { noteSeparatorOf, type Call } from '#domain/call/call.ts';
+import { noteSeparatorOf, type Call } from '#broker/observe/call/model/call.ts';
 import { DATA_NOTICE, fittingRows, shortened } from '../../model/answer.ts';
 import { Millis, tool } from '../tool.ts';
 

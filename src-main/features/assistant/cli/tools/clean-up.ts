@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { Call } from '../call.ts';
 import { lossOfMemory } from '../losses.ts';
 import { firstValue, withMocks } from '../mock-host.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { streamFields } from '#features/config/model/stream/fields/all.ts';
@@ -10,7 +10,7 @@ import { addedByOthers } from '../own-writes.ts';
 import { BUCKET_FIELDS, type Plan } from '../plans/plan.ts';
 import { shownName } from '../session.ts';
 import { badInput, Millis, tool } from '../tool.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 const { durable_name: _, pause_until: __, ...consumerShape } = ConsumerConfig.shape;
 const bucketShape = KvBucketDraft.pick({

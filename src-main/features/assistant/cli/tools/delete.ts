@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { formatCountOf } from '#basics/text/count.ts';
+import { faultError } from '#broker/cluster/fault/model/fault-errors.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import { faultError } from '#domain/lab/fault-errors.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { describeLosses } from '#features/consumer/model/retained.ts';
 import { parseAsset } from '#features/diagnosis/cli/parse-asset.ts';
 import { Purge } from '#features/stream/model/stream.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { nodesStoppedBy } from '#broker/experiment/model/stopped-nodes.ts';
 import type { Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { nodesStoppedBy } from '#domain/experiment/stopped-nodes.ts';
 import { shortened } from '../../model/answer.ts';
 import type { Call } from '../call.ts';
 import { lossOfMemory } from '../losses.ts';

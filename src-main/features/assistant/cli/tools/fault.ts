@@ -1,10 +1,10 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { z } from 'zod';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { LONGEST_BOUND_MS } from '#broker/cluster/fault/model/fault-bound.ts';
+import { FaultRecipe, type Injection } from '#broker/cluster/fault/model/fault.ts';
 import { valueOf, waitFor, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { LONGEST_BOUND_MS } from '#domain/lab/fault-bound.ts';
-import { FaultRecipe, type Injection } from '#domain/lab/fault.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import { describeReadFault } from '#features/fault/model/fault-command.ts';
 import { gapChart } from '../../model/gap-chart.ts';
 import type { Call } from '../call.ts';
@@ -15,7 +15,7 @@ import { saveChart } from '../save-chart.ts';
 import { Millis, tool } from '../tool.ts';
 import { unless } from '../unless.ts';
 import { eventOf } from './history.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** How long to wait for a proof, and for the lab to recover. */
 const TIMEOUT_MS = 45_000;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
 import { valueOf } from '#cli/lab.ts';
-import { isNodeName } from '#domain/lab/node-name.ts';
 import { electionError } from '#features/election/model/errors.ts';
 import type { Election } from '#features/election/model/observed.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';

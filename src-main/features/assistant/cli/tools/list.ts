@@ -1,9 +1,9 @@
 import { z } from 'zod';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { unreportedOf, type ReportingService } from '#basics/text/unreported.ts';
 import { problemHandler, followUntil } from '#cli/follow-until.ts';
 import { refreshLists, valueOf, type Lab } from '#cli/lab.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { unreportedOf, type ReportingService } from '#domain/text/unreported.ts';
 import { DATA_NOTICE, pageOf } from '../../model/answer.ts';
 import { valueOfOther } from '../other-features.ts';
 import { badInput, tool } from '../tool.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MemberChange } from '#domain/member/member-change.ts';
+import { MemberChange } from '#broker/cluster/member/model/member-change.ts';
 import { tool } from '../tool.ts';
 
 export const changeMembers = tool({

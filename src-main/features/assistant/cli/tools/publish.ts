@@ -1,8 +1,8 @@
 import { z } from 'zod';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { waitFor, type Lab } from '#cli/lab.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { KvKey, KvRevisionNumber } from '#features/kv/model/kv-entry.ts';
 import { kvStreamName } from '#features/kv/model/kv-key.ts';
 import { describeMisfit } from '#features/message/cli/remark-misfit.ts';

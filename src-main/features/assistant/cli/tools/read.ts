@@ -1,6 +1,6 @@
 import { z } from 'zod';
+import { formatCount } from '#basics/text/count.ts';
 import { waitFor, type Lab } from '#cli/lab.ts';
-import { formatCount } from '#domain/text/count.ts';
 import { kvError } from '#features/kv/model/errors.ts';
 import { KvKey, KvRevisionNumber } from '#features/kv/model/kv-entry.ts';
 import { kvStreamName } from '#features/kv/model/kv-key.ts';

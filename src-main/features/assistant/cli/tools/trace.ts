@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { describeTie, nameOfSpan, type Trace } from '#domain/trace/trace.ts';
+import { describeTie, nameOfSpan, type Trace } from '#broker/observe/trace/model/trace.ts';
 import { DATA_NOTICE, fittingRows } from '../../model/answer.ts';
 import { tool } from '../tool.ts';
 

@@ -1,10 +1,10 @@
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { z } from 'zod';
+import { shellWord } from '#basics/text/shell-word.ts';
+import { SITUATION_IDS, SITUATIONS, type Situation } from '#broker/observe/verdict/model/situations.ts';
+import type { Mistake, ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import { assistantGuard } from '#cli/assistant-guard.ts';
-import { SITUATION_IDS, SITUATIONS, type Situation } from '#domain/program/situations.ts';
-import type { Mistake, ProgramVerdict } from '#domain/program/verdict.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
 import { TrySettings } from '#features/program/model/try-settings.ts';
 import { DATA_NOTICE } from '../../model/answer.ts';
 import { refuseReserved } from '../../model/consent-kind.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import type { Figure } from '#domain/check-result.ts';
-import { formatCheck } from '#domain/format-check.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatCheck } from '#basics/check/format-check.ts';
 import { actionLines } from '#features/diagnosis/cli/format-remedy.ts';
 import { parseAsset, parseStream } from '#features/diagnosis/cli/parse-asset.ts';
 import { answerOf } from '#features/diagnosis/model/answer.ts';

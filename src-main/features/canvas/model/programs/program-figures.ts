@@ -1,5 +1,5 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { lineKey, rateText } from '#features/design/model/system/drawing.ts';
 import { serviceOfInput } from '#features/design/model/system/system.ts';

@@ -1,5 +1,5 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
-import type { Span } from '#domain/trace/trace.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import type { Span } from '#broker/observe/trace/model/trace.ts';
 import type { Emphasis } from '#features/design/model/system/draw.ts';
 import type { ElementId, Route, System } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';

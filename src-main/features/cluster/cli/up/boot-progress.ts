@@ -1,8 +1,8 @@
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, type Lab } from '#cli/lab.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { Host } from '#features/contracts.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';

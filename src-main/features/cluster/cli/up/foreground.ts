@@ -1,9 +1,9 @@
-import { cacheDir } from '#broker/provision/index.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import { cacheDir } from '#broker/cluster/provision/index.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { startHost } from '#core/start-host.ts';
 import { version } from '#core/version.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { AFTER_UP } from '#features/after-up.ts';
 import type { Host } from '#features/contracts.ts';
 import { eventLine } from '#features/event/cli/format.ts';

@@ -1,9 +1,9 @@
+import { commandError } from '#basics/errors/command-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { AFTER_UP, BEFORE_UP } from '#features/after-up.ts';
 import { isUnhealthy, watchBoot } from './boot-progress.ts';
 import { applyOptions, type UpOptions } from './up-options.ts';

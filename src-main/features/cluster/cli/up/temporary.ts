@@ -2,7 +2,7 @@ import { fstatSync } from 'node:fs';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { claimFreeBlock } from '#broker/ports/index.ts';
+import { claimFreeBlock } from '#broker/cluster/ports/index.ts';
 import type { Cli } from '#cli/cli.ts';
 import { upInForeground } from './foreground.ts';
 import type { UpOptions } from './up-options.ts';

@@ -3,7 +3,7 @@ import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { additionsFor, checkAdditions } from '#broker/config/index.ts';
+import { additionsFor, checkAdditions } from '#broker/cluster/config/index.ts';
 import { testServerProgram } from '#broker/testing/index.ts';
 import { SERVER_OPTIONS, type ServerOption } from './options.ts';
 

@@ -1,8 +1,8 @@
-import { accountName } from '#broker/config/index.ts';
-import { LAB_ACCOUNT } from '#domain/access/access.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import type { StreamDetail } from '#domain/monitor/jsz.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { LAB_ACCOUNT } from '#broker/cluster/access/model/access.ts';
+import { accountName } from '#broker/cluster/config/index.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { StreamDetail } from '#broker/cluster/monitor/model/jsz.ts';
 import { snapshotsMemory } from '#features/stream/model/snapshots-memory.ts';
 import { losesSourcePositions } from '#features/stream/model/source-position.ts';
 import type { HeldStream } from '../../model/memory-loss.ts';

@@ -1,7 +1,7 @@
 import { mkdir, rename } from 'node:fs/promises';
 import { join, relative } from 'node:path';
-import type { JetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { replicationOn } from '#features/stream/service/snapshot/scale-up.ts';
 import { clusterError } from '../../model/errors.ts';
 import { lackingMajority, planRestart, type RestartPlan, type Stops } from '../../model/memory-loss.ts';

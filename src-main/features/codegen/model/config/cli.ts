@@ -1,6 +1,6 @@
-import type { StreamSource } from '#domain/stream/config/schema.ts';
-import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
-import { posixWord } from '#domain/text/shell-word.ts';
+import type { StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { nanosFromWire, writeDuration } from '#basics/text/duration.ts';
+import { posixWord } from '#basics/text/shell-word.ts';
 import { natsOptions } from '../login/cli.ts';
 import { natsBytes, percent, uniqueNames } from '../spelling.ts';
 import { valuesOf, type CodeInput, type Value } from './code-input.ts';

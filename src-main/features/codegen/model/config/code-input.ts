@@ -1,4 +1,4 @@
-import { StreamConfig, type StreamSource } from '#domain/stream/config/schema.ts';
+import { StreamConfig, type StreamSource } from '#basics/nats/stream-config/schema.ts';
 import { withConsumerDefaults } from '#features/config/model/consumer/defaults.ts';
 import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';

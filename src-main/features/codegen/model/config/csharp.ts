@@ -1,4 +1,4 @@
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { csharpClient } from '../login/csharp.ts';
 import { jsonText, pascal, seconds } from '../spelling.ts';
 import { valuesOf, type CodeInput, type Value } from './code-input.ts';

@@ -1,4 +1,4 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
 import type { Destination } from '../login/login-help.ts';
 import { jsonText, pascal } from '../spelling.ts';
 import type { CodeInput, Value } from './code-input.ts';

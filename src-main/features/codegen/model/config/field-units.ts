@@ -1,4 +1,4 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
 import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { streamFields } from '#features/config/model/stream/fields/all.ts';
 

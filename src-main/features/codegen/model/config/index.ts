@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { NO_LOGIN_HELP, type Destination } from '../login/login-help.ts';
 import { cli } from './cli.ts';

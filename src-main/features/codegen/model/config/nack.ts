@@ -1,5 +1,5 @@
-import type { StreamSource } from '#domain/stream/config/schema.ts';
-import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
+import type { StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { nanosFromWire, writeDuration } from '#basics/text/duration.ts';
 import { camel, jsonText, percent, uniqueNames } from '../spelling.ts';
 import { valuesOf, type CodeInput, type Value } from './code-input.ts';
 import { addValues, type Dialect, type Language } from './dialect.ts';

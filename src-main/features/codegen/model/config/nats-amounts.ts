@@ -1,4 +1,4 @@
-import { nanos, type Nanos } from '#domain/text/duration.ts';
+import { nanos, type Nanos } from '#basics/text/duration.ts';
 
 const NANOS_PER: Readonly<Record<string, number>> = { ns: 1, us: 1e3, ms: 1e6, s: 1e9, m: 60e9, h: 3_600e9 };
 const DAYS_PER: Readonly<Record<string, number>> = { d: 1, D: 1, w: 7, W: 7, M: 30, y: 365, Y: 365 };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { natsError } from '#domain/nats-errors.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { DeliverPolicy } from '#features/config/model/consumer/schema.ts';
 import { camel } from '../spelling.ts';
 import { dialectFieldOf } from './dialect.ts';

@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { rustLogin } from '../login/rust.ts';
 import { choiceOf, jsonText, pascal, percent } from '../spelling.ts';

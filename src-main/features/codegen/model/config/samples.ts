@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 
 /** Streams that together have a value for every field except `sealed`, for tests of generated code and of requests. */

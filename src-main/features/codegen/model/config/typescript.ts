@@ -1,4 +1,4 @@
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { streamFields } from '#features/config/model/stream/fields/all.ts';
 import { typescriptLogin } from '../login/typescript.ts';

@@ -1,4 +1,4 @@
-import { posixWord, shellWord } from '#domain/text/shell-word.ts';
+import { posixWord, shellWord } from '#basics/text/shell-word.ts';
 import type { Destination, LoginHelp } from './login-help.ts';
 
 /**

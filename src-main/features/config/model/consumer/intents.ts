@@ -1,4 +1,4 @@
-import { nanos } from '#domain/text/duration.ts';
+import { nanos } from '#basics/text/duration.ts';
 import type { ConsumerConfig } from './schema.ts';
 
 /** The purpose of a consumer, the first choice in the form. */

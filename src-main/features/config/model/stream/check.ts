@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { checkAccount } from './checks/account.ts';
 import { fitToBucket } from './checks/bucket.ts';
 import type { StreamCheckContext, StreamProblem } from './checks/context.ts';

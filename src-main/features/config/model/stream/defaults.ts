@@ -1,4 +1,4 @@
-import type { Retention, StreamConfig } from '#domain/stream/config/schema.ts';
+import type { Retention, StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 /** The fields that always have a value, because the server has a default for them. */
 export interface StreamDefaults {

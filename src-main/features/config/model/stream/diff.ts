@@ -1,7 +1,7 @@
-import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema.ts';
-import { isSubset } from '#domain/subject/subject.ts';
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import type { StreamConfig, StreamFieldName } from '#basics/nats/stream-config/schema.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { isSameSetting, isSameValue, type FieldChange } from '../config-diff.ts';
 import { withStreamDefaults, type CompleteStreamConfig } from './defaults.ts';
 import { discardOldWarning } from './discard-old.ts';

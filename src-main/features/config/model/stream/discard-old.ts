@@ -1,5 +1,5 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 /**
  * Returns a warning about what later writes will delete if an update switches `discard` from `new` to `old`. Returns

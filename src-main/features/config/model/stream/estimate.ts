@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { withStreamDefaults } from './defaults.ts';
 
 /** The traffic: messages per second, and the size of a message with its headers. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compareVersions, isKnownTo } from '#domain/config/config-field.ts';
+import { compareVersions, isKnownTo } from '#basics/nats/config-field.ts';
 import { newStreamConfig, StreamConfig, streamFields, streamIntents, withStreamDefaults } from './index.ts';
 
 test('the catalogue has each of the 38 fields once', () => {

@@ -6,7 +6,7 @@ export * from './estimate.ts';
 export * from './fields/all.ts';
 export * from './intents.ts';
 export * from './read.ts';
-export * from '#domain/stream/config/schema.ts';
+export * from '#basics/nats/stream-config/schema.ts';
 export type * from './checks/context.ts';
 export type * from './fields/field.ts';
 export * from './permanent-changes.ts';

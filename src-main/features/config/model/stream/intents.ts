@@ -1,5 +1,5 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { nanos } from '#domain/text/duration.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { nanos } from '#basics/text/duration.ts';
 
 /** The purpose of a stream, the first choice in the form. */
 export type StreamIntentId = (typeof streamIntents)[number]['id'];

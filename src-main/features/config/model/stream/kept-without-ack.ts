@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 const LIMITS = ['max_age', 'max_msgs_per_subject', 'max_msgs', 'max_bytes'] as const;
 

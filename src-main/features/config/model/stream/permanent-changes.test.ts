@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { permanentChanges } from './permanent-changes.ts';
 
 const HOUR = 3_600e9;

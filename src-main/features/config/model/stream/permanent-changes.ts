@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { withStreamDefaults, type CompleteStreamConfig } from './defaults.ts';
 import { diffStreamConfig, lossOf } from './diff.ts';
 

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
-import '#domain/problem-texts.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** A problem with a value, and its path: `sources.0.name`. */
 export interface ReadProblem {

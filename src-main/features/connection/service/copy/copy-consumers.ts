@@ -1,6 +1,6 @@
-import { matchesFilters } from '#domain/subject/subject.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { matchesFilters } from '#basics/subject/subject.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';

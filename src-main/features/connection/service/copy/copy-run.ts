@@ -1,6 +1,6 @@
-import { natsError } from '#domain/nats-errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { PublishTo } from '#features/message/service/publish/publish-one.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { createStream } from '#features/stream/service/create-stream.ts';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { PublishService } from '#features/message/service/publish/publish-service.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';

@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { AckWindow } from '#features/message/service/publish/ack-window.ts';
 import { headersOf } from '#features/message/service/publish/outgoing.ts';
 import { publishOne, type PublishTo } from '#features/message/service/publish/publish-one.ts';

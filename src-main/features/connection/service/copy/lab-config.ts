@@ -1,5 +1,5 @@
-import { natsError } from '#domain/nats-errors.ts';
-import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import type { StreamConfig, StreamSource } from '#basics/nats/stream-config/schema.ts';
 
 /** Fields that depend on where the stream is deployed, not on how it behaves. */
 const DEPLOYMENT_FIELDS = ['placement', 'republish', 'sealed', 'first_seq', 'mirror_direct'] as const;

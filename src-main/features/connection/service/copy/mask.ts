@@ -1,6 +1,6 @@
 import { jsonpath } from 'json-p3';
-import { natsError } from '#domain/nats-errors.ts';
-import { parseExactJson } from '#domain/text/exact-json.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
 
 type Path = ReturnType<typeof jsonpath.compile>;
 type Root = Parameters<Path['query']>[0];

@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 /** Sorts the streams so that each comes after the origins of its mirror and its sources. */
 export function originsFirst<T extends { config: StreamConfig }>(streams: readonly T[]): T[] {

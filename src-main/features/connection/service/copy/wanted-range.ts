@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { readBatch } from '#features/message/service/direct-get.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
 import type { Range } from '#features/message/service/require-whole.ts';

@@ -1,7 +1,7 @@
 import { NoRespondersError, PermissionViolationError, type NatsConnection } from '@nats-io/transport-node';
-import { API_PREFIX, apiSubjects, withPrefix } from '#domain/api-subjects.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { mayPublish } from '#domain/subject/permission.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { API_PREFIX, apiSubjects, withPrefix } from '#basics/nats/api-subjects.ts';
+import { mayPublish } from '#basics/subject/permission.ts';
 import { targetError } from '#features/target/model/errors.ts';
 import { dial } from '#platform/nats/dial.ts';
 import { userInfo, type UserInfo } from '#platform/nats/user-info.ts';

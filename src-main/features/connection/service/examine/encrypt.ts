@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { isIP } from 'node:net';
 import { connect, createSecureContext, type DetailedPeerCertificate, type TLSSocket } from 'node:tls';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
 import { connectionError } from '../../model/errors.ts';
 import type { Probe } from './probe.ts';
 import type { RawConnection } from './raw-connection.ts';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { createServer } from 'node:tls';
 import { nkeys } from '@nats-io/transport-node';
 import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
-import type { Login } from '#broker/login/index.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import { ConfiguredServer, oldServerProgram } from '#broker/testing/index.ts';
 import { dial, TcpTarget } from '#broker/testing/tcp.ts';
 import { dial as connect } from '#platform/nats/dial.ts';

@@ -1,6 +1,6 @@
 import { nkeys } from '@nats-io/transport-node';
-import { loginAnswer } from '#broker/login/index.ts';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { loginAnswer } from '#broker/cluster/login/index.ts';
 import { connectionError } from '../../model/errors.ts';
 import { day, ownCertificateProblem } from './encrypt.ts';
 import type { ServerInfo } from './info.ts';

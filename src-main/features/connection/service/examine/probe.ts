@@ -1,8 +1,8 @@
 import type { LookupAddress } from 'node:dns';
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import type { Login } from '#broker/login/index.ts';
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import { connectionError } from '../../model/errors.ts';
 import type { parseAddress } from '../addresses.ts';
 import { RawConnection } from './raw-connection.ts';

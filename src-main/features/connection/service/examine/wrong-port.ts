@@ -1,5 +1,5 @@
-import type { JetlabError } from '#domain/errors.ts';
-import { visibleText } from '#domain/text/visible-text.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { visibleText } from '#basics/text/visible-text.ts';
 import { connectionError } from '../../model/errors.ts';
 import { encrypt } from './encrypt.ts';
 import { INFO } from './info.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { DeadLetterCapture } from '../../model/dead-letters.ts';

@@ -1,5 +1,5 @@
 import { Buffer } from 'node:buffer';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import { messageError } from '#features/message/model/errors.ts';

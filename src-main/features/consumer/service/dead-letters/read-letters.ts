@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { isJetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { messageError } from '#features/message/model/errors.ts';
 import { readBatch } from '#features/message/service/direct-get.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
 import type { Msg } from '@nats-io/transport-node';
-import type { DeliveryInfo } from '#domain/consumer/ack-subject.ts';
+import type { DeliveryInfo } from '#basics/nats/ack-subject.ts';
 import { waitForAck } from '#features/config/model/consumer/redeliveries.ts';
 import { payloadHead } from '#features/message/service/live/payload-head.ts';
 import type { Delivery, PlaygroundState } from '../../model/playground.ts';

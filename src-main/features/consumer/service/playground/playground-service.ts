@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { openTaskConnection } from '#features/target/service/task-connection.ts';
 import { WatchedSessions } from '#features/target/service/watched-sessions.ts';

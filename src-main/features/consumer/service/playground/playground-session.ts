@@ -1,8 +1,8 @@
 import type { Msg, NatsConnection, Subscription } from '@nats-io/transport-node';
-import { Pull } from '#broker/client/index.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { readAckSubject, type DeliveryInfo } from '#domain/consumer/ack-subject.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { readAckSubject, type DeliveryInfo } from '#basics/nats/ack-subject.ts';
+import { Pull } from '#broker/cluster/client/index.ts';
 import { isLastDelivery } from '#features/config/model/consumer/redeliveries.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { consumerError } from '../../model/errors.ts';

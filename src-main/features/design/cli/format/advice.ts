@@ -1,7 +1,7 @@
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { Advice, Proposal, ProposedStream } from '../../model/advice/advise.ts';
 import type { PlanCost } from '../../model/advice/cost.ts';
 import { describeOrder } from '../../model/advice/orders.ts';

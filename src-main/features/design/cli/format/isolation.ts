@@ -1,5 +1,5 @@
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { Tried } from '../../model/isolation/access.ts';
 import { describeAccess, describeAccesses } from '../../model/isolation/describe.ts';
 import type { Isolation, Pair } from '../../model/isolation/isolation.ts';

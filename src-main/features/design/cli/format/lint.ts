@@ -1,5 +1,5 @@
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import type { Design } from '../../model/document.ts';
 import type { Violation } from '../../model/lint/violation.ts';
 import type { ParsedDesign } from '../../model/text/parse.ts';

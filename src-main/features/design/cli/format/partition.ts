@@ -1,6 +1,6 @@
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { Style } from '#cli/format/style.ts';
 import { facts, table } from '#cli/format/table.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import {
   formatCapacity,
   formatConsumer,

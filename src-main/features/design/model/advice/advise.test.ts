@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { caseCount } from '#broker/testing/case-count.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { parseDuration } from '#domain/text/duration.ts';
 import { emptyDesign, type Design, type PlannedSubject } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { lintDesign } from '../lint/lint-session.ts';

@@ -1,4 +1,4 @@
-import type { Nanos } from '#domain/text/duration.ts';
+import type { Nanos } from '#basics/text/duration.ts';
 import { consumerName, type Placeholder, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { distinctSubjects } from '../lint/size-rules.ts';
 import { sampleSubject } from '../placeholder.ts';

@@ -1,4 +1,4 @@
-import { tokensOf } from '#domain/subject/tokens.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
 import type { PlannedSubject } from '../document.ts';
 
 /**

@@ -1,4 +1,4 @@
-import { nanos, type Nanos } from '#domain/text/duration.ts';
+import { nanos, type Nanos } from '#basics/text/duration.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { domainsOf } from './domains.ts';

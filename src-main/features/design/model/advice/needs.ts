@@ -1,6 +1,6 @@
-import { tokenOf } from '#domain/subject/tokens.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { nanos, nanosFromWire, parseDuration, type Nanos } from '#domain/text/duration.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { nanos, nanosFromWire, parseDuration, type Nanos } from '#basics/text/duration.ts';
 import { subscriberName, type Design, type Placeholder, type PlannedStream, type PlannedSubject } from '../document.ts';
 import { Coverage } from '../match/coverage.ts';
 import { placeholdersByName } from '../placeholder.ts';

@@ -1,4 +1,4 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import { consumerFilters, consumerName, type PlannedConsumer } from '../document.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';

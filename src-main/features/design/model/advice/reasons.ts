@@ -1,6 +1,6 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatDuration, nanos, nanosFromWire, type Nanos } from '#domain/text/duration.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatDuration, nanos, nanosFromWire, type Nanos } from '#basics/text/duration.ts';
 import type { PlannedStream } from '../document.ts';
 import { MANY_SUBJECTS } from './capture.ts';
 import { replicasOf, type Disk } from './cost.ts';

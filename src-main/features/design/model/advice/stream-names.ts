@@ -1,4 +1,4 @@
-import { nanos, writeDuration, type Nanos } from '#domain/text/duration.ts';
+import { nanos, writeDuration, type Nanos } from '#basics/text/duration.ts';
 import type { Group } from './groups.ts';
 import type { RetentionKind } from './needs.ts';
 

@@ -1,5 +1,5 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { isSubset } from '#domain/subject/subject.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { isSubset } from '#basics/subject/subject.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 

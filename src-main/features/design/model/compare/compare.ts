@@ -1,5 +1,5 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { isMqttStream } from '#domain/stream/mqtt-streams.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { isMqttStream } from '#basics/nats/mqtt-streams.ts';
 import { isSameValue, type FieldChange } from '#features/config/model/config-diff.ts';
 import { diffConsumerConfig } from '#features/config/model/consumer/index.ts';
 import { diffStreamConfig, lossOf } from '#features/config/model/stream/index.ts';

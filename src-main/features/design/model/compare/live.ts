@@ -1,4 +1,4 @@
-import type { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
+import type { PlannedMapping, PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import type { StreamContent } from '#features/config/model/stream/permanent-changes.ts';
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
 

@@ -1,4 +1,4 @@
-import { tokenOf } from '#domain/subject/tokens.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
 import type { Design, Placeholder, PlannedSubject } from '../document.ts';
 import { followSubjects } from '../flow/edit-handlers.ts';
 import { PatternIndex } from '../match/pattern-index.ts';

@@ -1,6 +1,6 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { markdownCell, markdownCode } from '#domain/text/markdown.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { markdownCell, markdownCode } from '#basics/text/markdown.ts';
 import { auditDesign, type AuditColumn, type AuditRow } from '../audit.ts';
 import type { Design } from '../document.ts';
 import { table } from './markdown.ts';

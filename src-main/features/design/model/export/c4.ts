@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { listed, storeFacts } from '../system/cards.ts';
 import { bundled, type Hop } from '../system/drawing.ts';
 import type { System } from '../system/system.ts';

@@ -1,5 +1,5 @@
-import { passwordVariable } from '#domain/access/roles.ts';
-import { isExact } from '#domain/text/exact-json.ts';
+import { isExact } from '#basics/text/exact-json.ts';
+import { passwordVariable } from '#broker/cluster/access/model/roles.ts';
 import type { Design } from '../document.ts';
 import { accountName, accountsOf } from '../isolation/accounts.ts';
 import { consumerPath } from '../system/consumer-readers.ts';

@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { svgText } from '#domain/text/svg-text.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { svgText } from '#basics/text/svg-text.ts';
 import type { Design } from '../document.ts';
 import { hasHandlers } from '../flow/handlers.ts';
 import { layOutByDomain } from '../system/by-domain.ts';

@@ -1,5 +1,5 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { markdownCell as text, markdownCode as code, markdownParagraphs } from '#domain/text/markdown.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { markdownCell as text, markdownCode as code, markdownParagraphs } from '#basics/text/markdown.ts';
 import { valueText } from '../compare/value-text.ts';
 import {
   consumerFilters,

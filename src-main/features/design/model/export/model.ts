@@ -1,4 +1,4 @@
-import { tokensOf } from '#domain/subject/tokens.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
 import type { Design, Placeholder, PlannedSubject } from '../document.ts';
 import { withFlows } from '../flow/with-flows.ts';
 import { placeholdersByName } from '../placeholder.ts';

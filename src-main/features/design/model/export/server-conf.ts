@@ -1,4 +1,9 @@
-import { passwordVariable, type PermissionList, type PlannedMapping, type PlannedRole } from '#domain/access/roles.ts';
+import {
+  passwordVariable,
+  type PermissionList,
+  type PlannedMapping,
+  type PlannedRole,
+} from '#broker/cluster/access/model/roles.ts';
 import type { Design, PlannedAccount } from '../document.ts';
 import { accountName, accountOf, accountsOf } from '../isolation/accounts.ts';
 import { comment } from './model.ts';

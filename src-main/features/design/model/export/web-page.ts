@@ -1,5 +1,5 @@
-import { htmlDocument } from '#domain/text/html-document.ts';
-import { svgText } from '#domain/text/svg-text.ts';
+import { htmlDocument } from '#basics/text/html-document.ts';
+import { svgText } from '#basics/text/svg-text.ts';
 import { NIGHT, PAPER, type Palette } from '../system/palette.ts';
 
 const tokens = (palette: Palette): string =>

@@ -1,4 +1,4 @@
-import { isSubset } from '#domain/subject/subject.ts';
+import { isSubset } from '#basics/subject/subject.ts';
 import type { Design, PlannedHandler, PlannedService, PlannedSubject } from '../document.ts';
 import { replaceItems, type EditStep } from '../edit/change.ts';
 import { toPattern } from '../tokens.ts';

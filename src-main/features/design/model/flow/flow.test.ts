@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
 import type { Design } from '../document.ts';
 import { moveBranch, removeBranch, renameToken, spreadPlaceholder } from '../edit/branches.ts';
 import { applyChange, type Change } from '../edit/change.ts';

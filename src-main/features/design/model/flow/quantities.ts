@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseDuration, toMillis } from '#domain/text/duration.ts';
+import { parseDuration, toMillis } from '#basics/text/duration.ts';
 
 const PERCENT = /^\s*(\d*\.?\d+)\s*%\s*$/;
 

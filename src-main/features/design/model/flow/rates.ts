@@ -1,5 +1,5 @@
 import dagre from '@dagrejs/dagre';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { consumerFilters, type Design, type PlannedService, type PlannedSubject } from '../document.ts';
 import { extentOf } from '../match/coverage.ts';
 import { placeholdersByName, sampleSubject } from '../placeholder.ts';

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { subscriberName, type Design, type PlannedSubject } from '../document.ts';
 import { applyChange, changeBetween, type Change } from '../edit/change.ts';
 import { withPatch } from '../edit/items.ts';

@@ -1,4 +1,4 @@
-import { tokenOf, tokensOf } from '#domain/subject/tokens.ts';
+import { tokenOf, tokensOf } from '#basics/subject/tokens.ts';
 import { consumerFilters, type Design, type PlannedConsumer } from '../document.ts';
 import { withPatch } from '../edit/items.ts';
 import type { Subject } from '../system/system.ts';

@@ -1,5 +1,5 @@
-import { isSubset } from '#domain/subject/subject.ts';
-import { tokenOf } from '#domain/subject/tokens.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
 import type { RenamedToken } from '../edit/rename-subjects.ts';
 import { toPattern } from '../tokens.ts';
 import { differences, fits, parseForm, type Difference, type FormToken } from './form.ts';

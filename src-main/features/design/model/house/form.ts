@@ -1,4 +1,4 @@
-import { tokenOf } from '#domain/subject/tokens.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
 import { patternAccepts } from '#features/message/model/token-pattern.ts';
 import type { TokenRule } from './token-rule.ts';
 

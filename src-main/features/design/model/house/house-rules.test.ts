@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { renameSubjects } from '../edit/rename-subjects.ts';

@@ -1,13 +1,13 @@
 import { z } from 'zod';
-import { hintAt, nearestName } from '#domain/text/nearest-name.ts';
-import { readYaml } from '#domain/yaml/read-yaml.ts';
+import { hintAt, nearestName } from '#basics/text/nearest-name.ts';
+import { readYaml } from '#basics/yaml/read-yaml.ts';
 import { patternFault } from '#features/message/model/token-pattern.ts';
 import { choicesOf, putKnownCase } from '../text/letter-case.ts';
 import { offsetAt, putWrittenTexts, textPathsOf } from '../text/written-texts.ts';
 import { parseForm } from './form.ts';
 import { LETTER_CASES } from './letter-case.ts';
 import { TokenRule } from './token-rule.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /**
  * The name of the file with a team's house rules. The rules apply to all designs in the file's folder and its

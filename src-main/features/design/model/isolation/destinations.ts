@@ -1,7 +1,7 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { isSubset } from '#domain/subject/subject.ts';
-import { mappingShares } from '#domain/subject/transform/mapping.ts';
-import { applyTransform, parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { mappingShares } from '#basics/subject/transform/mapping.ts';
+import { applyTransform, parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
 import type { Design, PlannedAccount } from '../document.ts';
 import { accountOf } from './accounts.ts';
 

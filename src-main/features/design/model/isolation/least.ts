@@ -1,6 +1,6 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
-import { ackSubjects, flowControlSubjects } from '#domain/consumer/reply-subjects.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { ackSubjects, flowControlSubjects } from '#basics/nats/reply-subjects.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import {
   consumerName,
   rolesOf,

@@ -1,7 +1,7 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
-import { mayPublish, maySubscribe } from '#domain/subject/permission.ts';
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { isSubset } from '#domain/subject/subject.ts';
+import { mayPublish, maySubscribe } from '#basics/subject/permission.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { permissionsOf } from '../match/match-test.ts';
 
 /** A subject that a role can use, and the entry of its permissions that allows it. */

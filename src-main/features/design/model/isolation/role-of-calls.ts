@@ -1,5 +1,5 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
-import type { UsedSubjects } from '#domain/call/used-subjects.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
+import type { UsedSubjects } from '#broker/observe/call/model/used-subjects.ts';
 import type { Design } from '../document.ts';
 import type { Change } from '../edit/change.ts';
 

@@ -1,4 +1,4 @@
-import { tokenOf } from '#domain/subject/tokens.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
 import type { Design } from '../document.ts';
 import { toPattern } from '../tokens.ts';
 import { accountOf } from './accounts.ts';

@@ -1,5 +1,5 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { updateItem } from '../edit/items.ts';
 import type { Fix, RuleResult } from './violation.ts';
 

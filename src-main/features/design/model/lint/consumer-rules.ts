@@ -1,6 +1,6 @@
-import { StreamConfig } from '#domain/stream/config/schema.ts';
-import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { canMatch, storedSubjects } from '#basics/subject/stored-subjects.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import {
   consumerFilters,
   consumerName,

@@ -1,5 +1,5 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import { narrowPatterns } from '../advice/stream-patterns.ts';
 import { streamSubjects, type Design, type PlannedStream } from '../document.ts';
 import type { Change } from '../edit/change.ts';

@@ -1,8 +1,8 @@
-import { type PlannedRole } from '#domain/access/roles.ts';
-import { mayPublish, maySubscribe } from '#domain/subject/permission.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { mappingLoops, mappingShares } from '#domain/subject/transform/mapping.ts';
-import { describeTransformProblem, parseTransform } from '#domain/subject/transform/transform.ts';
+import { mayPublish, maySubscribe } from '#basics/subject/permission.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { mappingLoops, mappingShares } from '#basics/subject/transform/mapping.ts';
+import { describeTransformProblem, parseTransform } from '#basics/subject/transform/transform.ts';
+import { type PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { rolesOf, subscriberName, subscriberQueue, type Design, type PlannedSubject } from '../document.ts';
 import { updateItem } from '../edit/items.ts';
 import { accountOf } from '../isolation/accounts.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { Design, PlannedSubject } from '../document.ts';
 import type { Change } from '../edit/change.ts';
 import { renameSubjects, type RenamedToken } from '../edit/rename-subjects.ts';

@@ -1,5 +1,5 @@
-import { formatCount } from '#domain/text/count.ts';
-import { nanos, nanosFromWire, parseDuration, type Nanos } from '#domain/text/duration.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { nanos, nanosFromWire, parseDuration, type Nanos } from '#basics/text/duration.ts';
 import { acceptProposal, adviseDesign } from '../advice/advise.ts';
 import { formatAge } from '../advice/reasons.ts';
 import type { PlannedStream, PlannedSubject } from '../document.ts';

@@ -1,8 +1,13 @@
-import { checkConsumerLimits, checkStreamLimits, type Breach, type LimitedStream } from '#domain/limits/breaches.ts';
-import { formatOrigin } from '#domain/limits/limit-text.ts';
-import type { LabLimits } from '#domain/limits/limits.ts';
-import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { formatBytes, formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatFew } from '#basics/text/count.ts';
+import {
+  checkConsumerLimits,
+  checkStreamLimits,
+  type Breach,
+  type LimitedStream,
+} from '#broker/cluster/limits/model/breaches.ts';
+import { formatOrigin } from '#broker/cluster/limits/model/limit-text.ts';
+import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import { consumerName, type Design } from '../document.ts';
 import { readPlannedConsumer, readPlannedStream } from './config-rules.ts';
 import { limitsOf } from './limits.ts';

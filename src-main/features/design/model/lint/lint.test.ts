@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { LabLimits } from '#domain/limits/limits.ts';
+import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { addItem, addSubjects, removeItem, removeSubjects, updateItem, updateSubjects } from '../edit/items.ts';

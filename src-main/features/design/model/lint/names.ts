@@ -1,4 +1,4 @@
-import { tokensOf } from '#domain/subject/tokens.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
 import type { RuleResult, ViolationTarget } from './violation.ts';
 
 /** Characters that are not allowed in names of streams and consumers. */

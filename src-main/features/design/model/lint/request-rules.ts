@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { narrowPatterns } from '../advice/stream-patterns.ts';
 import { streamSubjects, type Design, type PlannedSubject } from '../document.ts';
 import { updateSubjects } from '../edit/items.ts';

@@ -1,6 +1,6 @@
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { formatFew } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire, parseDuration } from '#domain/text/duration.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire, parseDuration } from '#basics/text/duration.ts';
 import { scheduleRisks } from '#features/stream/model/schedule-risks.ts';
 import {
   consumerFilters,

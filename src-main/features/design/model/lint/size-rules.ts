@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { Placeholder, PlannedSubject } from '../document.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { distinctOf } from '../placeholder.ts';

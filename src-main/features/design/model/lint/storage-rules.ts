@@ -1,6 +1,6 @@
-import { isSubset } from '#domain/subject/subject.ts';
-import { tokensOf } from '#domain/subject/tokens.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { streamSubjects, type Placeholder, type PlannedStream, type PlannedSubject } from '../document.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { checkPlannedSubject, toPattern } from '../tokens.ts';

@@ -1,4 +1,4 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import type { StreamProblem } from '#features/config/model/stream/checks/context.ts';
 import { checkNoSubjects, checkSubjects } from '#features/config/model/stream/checks/subjects.ts';
 import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';

@@ -1,6 +1,6 @@
-import { tokenOf } from '#domain/subject/tokens.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { tokenOf } from '#basics/subject/tokens.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { Placeholder, PlannedStream, PlannedSubject } from '../document.ts';
 import { addPlaceholder } from '../edit/branches.ts';
 import type { Coverage } from '../match/coverage.ts';

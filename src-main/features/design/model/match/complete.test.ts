@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { completeSubject } from '#domain/subject/complete.ts';
+import { completeSubject } from '#basics/subject/complete.ts';
 import type { Placeholder } from '../document.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { plannedTokens } from './planned-tokens.ts';

@@ -1,6 +1,6 @@
-import { isSubset } from '#domain/subject/subject.ts';
-import { tokensOf, type Token } from '#domain/subject/tokens.ts';
-import { parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { tokensOf, type Token } from '#basics/subject/tokens.ts';
+import { parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
 import { streamSubjects, type Design, type Placeholder, type PlannedStream } from '../document.ts';
 import { placeholderAccepts, placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';

@@ -1,9 +1,9 @@
-import { type PlannedRole } from '#domain/access/roles.ts';
-import { nearMiss, type NearMiss } from '#domain/subject/near-miss.ts';
-import { mayPublish, maySubscribe, type Decision } from '#domain/subject/permission.ts';
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { hasWildcard, isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { mapSubject, type MappedTo } from '#domain/subject/transform/mapping.ts';
+import { nearMiss, type NearMiss } from '#basics/subject/near-miss.ts';
+import { mayPublish, maySubscribe, type Decision } from '#basics/subject/permission.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { hasWildcard, isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { mapSubject, type MappedTo } from '#basics/subject/transform/mapping.ts';
+import { type PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import {
   consumerFilters,

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { nearMiss } from '#basics/subject/near-miss.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { isSubset, subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { caseCount } from '#broker/testing/case-count.ts';
-import { nearMiss } from '#domain/subject/near-miss.ts';
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { isSubset, subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { Coverage, extentOf } from './coverage.ts';

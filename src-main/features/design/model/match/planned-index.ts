@@ -1,5 +1,5 @@
-import { nearMiss } from '#domain/subject/near-miss.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { nearMiss } from '#basics/subject/near-miss.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { toPattern } from '../tokens.ts';
 import { PatternIndex } from './pattern-index.ts';
 

@@ -1,6 +1,6 @@
-import { StreamConfig } from '#domain/stream/config/schema.ts';
-import { hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
-import { mapSubject } from '#domain/subject/transform/mapping.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { hasWildcard, subjectMatches } from '#basics/subject/subject.ts';
+import { mapSubject } from '#basics/subject/transform/mapping.ts';
 import type { Taken } from '#features/diagnosis/model/publish/case.ts';
 import { predictPublish } from '#features/diagnosis/model/publish/predict.ts';
 import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';

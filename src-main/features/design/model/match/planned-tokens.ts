@@ -1,4 +1,4 @@
-import type { KnownTokens } from '#domain/subject/complete.ts';
+import type { KnownTokens } from '#basics/subject/complete.ts';
 import type { Placeholder } from '../document.ts';
 import { placeholderAccepts, sampleValue } from '../placeholder.ts';
 

@@ -1,4 +1,4 @@
-import { isSubset } from '#domain/subject/subject.ts';
+import { isSubset } from '#basics/subject/subject.ts';
 import { PatternIndex } from './pattern-index.ts';
 
 /**

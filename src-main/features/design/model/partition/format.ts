@@ -1,5 +1,5 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { PartitionPlan, PartitionMethod } from './propose.ts';
 import type { KeyOrder, OutOfOrder, PartitionTrial } from './trial.ts';
 

@@ -1,4 +1,4 @@
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import type { Design, PlannedSubject } from '../document.ts';
 import { distinctOf } from '../placeholder.ts';
 import { checkPlannedSubject, placeholderNames, toPattern } from '../tokens.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { applyTransform, parseTransform } from '#domain/subject/transform/transform.ts';
+import { applyTransform, parseTransform } from '#basics/subject/transform/transform.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { lintDesign } from '../lint/lint-session.ts';

@@ -1,9 +1,9 @@
-import type { PlannedMapping } from '#domain/access/roles.ts';
-import type { JetlabError } from '#domain/errors.ts';
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { partitionCounts } from '#domain/subject/transform/partition.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { nanos, parseDuration } from '#domain/text/duration.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { partitionCounts } from '#basics/subject/transform/partition.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { nanos, parseDuration } from '#basics/text/duration.ts';
+import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import {
   consumerFilters,
   consumerName,

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
 
 /**
  * The limits for trying a partition plan in the lab. They are low because each partition is a Raft group, and each

@@ -1,4 +1,4 @@
-import { isSubset } from '#domain/subject/subject.ts';
+import { isSubset } from '#basics/subject/subject.ts';
 import type { Design, PlannedSubject } from '../document.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { toPattern } from '../tokens.ts';

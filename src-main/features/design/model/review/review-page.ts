@@ -1,5 +1,5 @@
-import { markdownCode } from '#domain/text/markdown.ts';
-import { svgText } from '#domain/text/svg-text.ts';
+import { markdownCode } from '#basics/text/markdown.ts';
+import { svgText } from '#basics/text/svg-text.ts';
 import type { Design } from '../document.ts';
 import { mermaid } from '../export/mermaid.ts';
 import { webPage } from '../export/web-page.ts';

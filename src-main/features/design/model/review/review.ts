@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Design } from '../document.ts';
 import { lintDesign } from '../lint/lint-session.ts';
 import type { Violation } from '../lint/violation.ts';

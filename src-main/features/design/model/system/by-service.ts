@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { serviceCard, shortNames, teamCard, teamOf, teamsOf } from './cards.ts';
 import {
   bundled,

@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { nanosFromWire } from '#domain/text/duration.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { nanosFromWire } from '#basics/text/duration.ts';
 import { replicasOf } from '../advice/cost.ts';
 import { formatAge } from '../advice/stream-names.ts';
 import { consumerFilters, streamSubjects } from '../document.ts';

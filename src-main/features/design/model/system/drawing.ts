@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { Line } from '../gesture/gesture.ts';
 import type { Route, Subject, ElementId } from './system.ts';
 

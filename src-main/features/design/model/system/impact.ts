@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { replicasOf } from '../advice/cost.ts';
 import { ownPublishers } from '../flow/rates.ts';
 import { listed } from './cards.ts';

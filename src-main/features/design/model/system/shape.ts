@@ -1,4 +1,4 @@
-import { svgText } from '#domain/text/svg-text.ts';
+import { svgText } from '#basics/text/svg-text.ts';
 
 /** An SVG element. The window renders it as a React element; file exports serialize it with `shapeText`. */
 export interface Shape {

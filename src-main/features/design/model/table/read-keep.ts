@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { parseDuration, writeDuration } from '#domain/text/duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseDuration, writeDuration } from '#basics/text/duration.ts';
 import { isKeep } from '../document.ts';
 import { readNumber } from './read-number.ts';
 

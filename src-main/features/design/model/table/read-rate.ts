@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { nanos, parseDuration, toMillis } from '#domain/text/duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { nanos, parseDuration, toMillis } from '#basics/text/duration.ts';
 import { readNumber } from './read-number.ts';
 
 const MESSAGES = String.raw`(?:msgs?|messages?|events?|records?|requests?|req|times?|x)`;

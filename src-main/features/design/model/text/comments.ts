@@ -1,4 +1,4 @@
-import type { Comment } from '#domain/yaml/comments.ts';
+import type { Comment } from '#basics/yaml/comments.ts';
 import { DESIGN_LISTS } from '../document.ts';
 import { isHolder } from './written-texts.ts';
 

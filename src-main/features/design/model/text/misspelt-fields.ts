@@ -1,4 +1,4 @@
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import { UNITS } from '#features/codegen/model/config/field-units.ts';
 import { isServerField, type PlannedConsumer, type PlannedStream } from '../document.ts';
 

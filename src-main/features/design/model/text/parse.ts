@@ -1,6 +1,6 @@
-import { LinePositions } from '#domain/text/line-positions.ts';
-import { readQuickly } from '#domain/yaml/quick-data.ts';
-import { readYaml, type TextDocuments } from '#domain/yaml/read-yaml.ts';
+import { LinePositions } from '#basics/text/line-positions.ts';
+import { readQuickly } from '#basics/yaml/quick-data.ts';
+import { readYaml, type TextDocuments } from '#basics/yaml/read-yaml.ts';
 import { DESIGN_VERSION, type Design } from '../document.ts';
 import { addComments, keysInMemory } from './comments.ts';
 import { configChoices, putKnownCase } from './letter-case.ts';

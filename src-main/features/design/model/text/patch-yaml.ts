@@ -6,8 +6,8 @@ import {
   type Scalar,
   type YAMLMap,
   type YAMLSeq,
-} from '#domain/yaml/syntax-tree.ts';
-import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
+} from '#basics/yaml/syntax-tree.ts';
+import { parseTypedYaml } from '#basics/yaml/typed-yaml.ts';
 import { mapLines } from './print.ts';
 import { writeScalar } from './write-scalar.ts';
 

@@ -1,4 +1,4 @@
-import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
+import { nanosFromWire, parseDuration, writeDuration } from '#basics/text/duration.ts';
 import { DESIGN_LISTS, PlannedService, type Design, type DesignList } from '../document.ts';
 import { COMMENT_KEY } from './comments.ts';
 import { NANOS_FIELDS, UNREAD_KEY, type UnreadFields, type UnreadItems } from './read-design.ts';

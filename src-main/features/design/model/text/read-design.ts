@@ -1,8 +1,8 @@
 import type { z } from 'zod';
-import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { parseDuration } from '#domain/text/duration.ts';
-import { hintAt } from '#domain/text/nearest-name.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { parseDuration } from '#basics/text/duration.ts';
+import { hintAt } from '#basics/text/nearest-name.ts';
+import { PlannedMapping, PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import {
   Design,
   DESIGN_LISTS,
@@ -25,7 +25,7 @@ import { choicesOf } from './letter-case.ts';
 import { misspeltFields } from './misspelt-fields.ts';
 import { unknownPaths } from './unknown-paths.ts';
 import { textPathsOf, type Path } from './written-texts.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** The key that holds the invalid values of an item, so that they are written back. */
 export const UNREAD_KEY = '#unread';

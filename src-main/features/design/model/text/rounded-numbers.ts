@@ -1,4 +1,4 @@
-import type { TextProblem } from '#domain/yaml/read-yaml.ts';
+import type { TextProblem } from '#basics/yaml/read-yaml.ts';
 import type { Design } from '../document.ts';
 
 /** Matches a whole number that may be above 2^53, unless it is in quotes or a part of a word. */

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
-import type { TextDocuments } from '#domain/yaml/read-yaml.ts';
-import { losesSpelling } from '#domain/yaml/spelling.ts';
+import type { TextDocuments } from '#basics/yaml/read-yaml.ts';
+import { losesSpelling } from '#basics/yaml/spelling.ts';
 
 export type Path = readonly PropertyKey[];
 

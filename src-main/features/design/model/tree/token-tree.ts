@@ -1,4 +1,4 @@
-import { tokenOf, type Token } from '#domain/subject/tokens.ts';
+import { tokenOf, type Token } from '#basics/subject/tokens.ts';
 import type { PlannedSubject } from '../document.ts';
 
 /**

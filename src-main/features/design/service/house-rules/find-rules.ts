@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
-import { readLimited, unreadable } from '#broker/files/index.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { readLimited, unreadable } from '#basics/node/files/index.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import { designError } from '../../model/errors.ts';
 import { parseHouseRules, RULES_FILE, type HouseRules } from '../../model/house/house-rules.ts';
 

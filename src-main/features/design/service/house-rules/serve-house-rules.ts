@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { readLimited, unwritable, writeWhole } from '#broker/files/index.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { readLimited, unwritable, writeWhole } from '#basics/node/files/index.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';

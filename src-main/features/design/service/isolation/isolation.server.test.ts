@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { type PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { testServerProgram } from '#broker/testing/index.ts';
-import { type PlannedRole } from '#domain/access/roles.ts';
 import { emptyDesign, type Design } from '../../model/document.ts';
 import { destinationsOf } from '../../model/isolation/destinations.ts';
 import { isolationOf } from '../../model/isolation/isolation.ts';

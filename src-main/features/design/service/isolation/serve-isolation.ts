@@ -1,4 +1,4 @@
-import { resolveServerProgram, type ProvisionContext } from '#broker/provision/index.ts';
+import { resolveServerProgram, type ProvisionContext } from '#broker/cluster/provision/index.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import { isolation } from '../../contract/isolation.ts';
 import type { DesignReader } from '../design-reader.ts';

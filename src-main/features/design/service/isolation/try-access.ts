@@ -1,6 +1,6 @@
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
-import { JetStreamApi } from '#broker/jetstream/api.ts';
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { JetStreamApi } from '#broker/cluster/jetstream/api.ts';
 import { consumerFilters, consumerName, streamSubjects, type Design } from '../../model/document.ts';
 import type { Access, Tried } from '../../model/isolation/access.ts';
 import { accountOf } from '../../model/isolation/accounts.ts';

@@ -1,4 +1,4 @@
-import type { LoadServer } from '#broker/load/index.ts';
+import type { LoadServer } from '#broker/cluster/load/index.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';

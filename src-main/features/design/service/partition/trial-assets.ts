@@ -1,4 +1,4 @@
-import { nanos } from '#domain/text/duration.ts';
+import { nanos } from '#basics/text/duration.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { Journal, JournalEntry } from '#platform/workspace/journal.ts';

@@ -1,12 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/transport-node';
-import { launchMember, type Member, type Taken } from '#broker/fault-client/index.ts';
-import { connectWithRetry } from '#broker/load/index.ts';
-import type { Login } from '#broker/login/index.ts';
-import { waitUntil } from '#broker/wait/index.ts';
-import type { JetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
+import { launchMember, type Member, type Taken } from '#broker/cluster/fault-client/index.ts';
+import { connectWithRetry } from '#broker/cluster/load/index.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import { consumerName } from '../../model/document.ts';
 import { designError } from '../../model/errors.ts';
 import { memberName } from '../../model/partition/format.ts';

@@ -1,6 +1,6 @@
-import type { Figure } from '#domain/check-result.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
 import { deliversAll, filters, givenUpOf, isPaced, lastDelivery, tally, type ConsumerCase } from '../consumer/case.ts';
 import { whyRepeatsHide } from '../consumer/repeats.ts';
 import { countPassedStored } from '../consumer/skipped.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 
 /** What Jetlab has counted for a consumer with a filter during a watch. Both numbers are lower bounds. */

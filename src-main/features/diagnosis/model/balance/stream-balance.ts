@@ -1,9 +1,9 @@
 import { z } from 'zod';
-import type { Figure } from '#domain/check-result.ts';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatBytes, writeBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
 import { filtersOfCopy } from '#features/stream/model/copy-facts.ts';
 import { StreamDetail } from '#features/stream/model/stream.ts';
 import { duration, timeOf } from '../format.ts';

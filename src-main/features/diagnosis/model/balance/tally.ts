@@ -1,6 +1,6 @@
-import { compareVersions } from '#domain/config/config-field.ts';
-import { isSubset } from '#domain/subject/subject.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import type { ConsumerFigures } from '#features/stream/model/consumer.ts';

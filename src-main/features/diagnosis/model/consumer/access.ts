@@ -1,4 +1,4 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
 import type { Denial } from '../clients.ts';
 import { expiryBy, reachesMaxAge } from '../expiry.ts';
 import { action, advice, ago, command, moment, timeOf } from '../format.ts';

@@ -1,5 +1,5 @@
-import { formatFew } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatFew } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { describeRepeats } from '../balance/tally.ts';
 import { formatHeard } from '../clients.ts';
 import { advice, command, messages, waiting } from '../format.ts';

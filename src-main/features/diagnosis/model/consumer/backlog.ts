@@ -1,5 +1,5 @@
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
 import { howToBeFaster } from '../faster.ts';
 import { advice, waiting, type Evidence } from '../format.ts';
 import type { Cause } from '../rule.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { StreamActivity, type ConsumerActivity } from '#domain/call/activity.ts';
-import { LabLimits } from '#domain/limits/limits.ts';
-import { canMatch } from '#domain/subject/stored-subjects.ts';
+import { canMatch } from '#basics/subject/stored-subjects.ts';
+import { LabLimits } from '#broker/cluster/limits/model/limits.ts';
+import { StreamActivity, type ConsumerActivity } from '#broker/observe/call/model/activity.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';

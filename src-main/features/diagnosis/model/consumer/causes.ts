@@ -1,5 +1,5 @@
-import type { Figure } from '#domain/check-result.ts';
-import { formatFew } from '#domain/text/count.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatFew } from '#basics/text/count.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { backgroundFacts, backgroundGaps, hasWholeHistory } from '../background.ts';
 import { consumerBalance } from '../balance/consumer-balance.ts';

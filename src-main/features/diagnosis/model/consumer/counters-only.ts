@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { notChecked, type Figure } from '#domain/check-result.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { notChecked, type Figure } from '#basics/check/check-result.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import type { ConsumerFigures } from '#features/stream/model/consumer.ts';

@@ -1,5 +1,5 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
 import { nameOfClient } from '../clients.ts';
 import { ago, waiting, type Evidence } from '../format.ts';
 import { isPush, isSingle, lastDelivery, seenOf, tally, type ConsumerCase } from './case.ts';

@@ -1,7 +1,7 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { isSlip } from '#domain/subject/near-miss.ts';
-import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { isSlip } from '#basics/subject/near-miss.ts';
+import { hasWildcard, subjectsCollide } from '#basics/subject/subject.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import { hasChanged, limitsAtWork } from '../balance/stream-balance.ts';
 import { describeDroppedSubjects } from '../dropped-subjects.ts';
 import { filtersOverlap } from '../filters-overlap.ts';

@@ -1,7 +1,7 @@
-import type { StreamActivity } from '#domain/call/activity.ts';
-import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { storedSubjects } from '#domain/subject/stored-subjects.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { storedSubjects } from '#basics/subject/stored-subjects.ts';
+import type { ConsumerDetail, StreamDetail } from '#broker/cluster/monitor/model/jsz.ts';
+import type { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import { consumerFigures } from '#features/consumer/model/consumer-figures.ts';

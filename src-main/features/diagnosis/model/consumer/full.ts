@@ -1,7 +1,7 @@
-import type { Worker } from '#domain/call/activity.ts';
-import { ruledOut } from '#domain/check-result.ts';
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { ruledOut } from '#basics/check/check-result.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
+import type { Worker } from '#broker/observe/call/model/activity.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import type { Finding, Remedy } from '../finding.ts';
 import { action, advice, timeOf, waiting } from '../format.ts';

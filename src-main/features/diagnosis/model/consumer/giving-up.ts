@@ -1,5 +1,5 @@
-import { notChecked } from '#domain/check-result.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { GIVEN_UP, type GivenUp } from '#features/consumer/model/given-up.ts';
 import { limitsAtWork } from '../balance/stream-balance.ts';
 import type { Remedy } from '../finding.ts';

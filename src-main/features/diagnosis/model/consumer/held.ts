@@ -1,5 +1,5 @@
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
 import { byConnection, nameOfClient } from '../clients.ts';
 import type { Finding, Remedy } from '../finding.ts';
 import { advice, messages, type Evidence } from '../format.ts';

@@ -1,6 +1,6 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
 import { byConnection, nameOfClient } from '../clients.ts';
 import { action, advice, ago, command, duration, messages, waiting, timeOf } from '../format.ts';
 import type { Cause } from '../rule.ts';

@@ -1,4 +1,4 @@
-import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
+import type { ConsumerDetail, StreamDetail } from '#broker/cluster/monitor/model/jsz.ts';
 import type { ConsumerTrouble } from '#features/stream/model/consumer.ts';
 import { caseOfReport } from './from-counters.ts';
 import { judgeConsumer, ruleOf } from './rules.ts';

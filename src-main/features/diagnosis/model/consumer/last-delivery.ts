@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { isLastDelivery } from '#features/config/model/consumer/redeliveries.ts';
 import type { ConsumerCase } from './case.ts';
 

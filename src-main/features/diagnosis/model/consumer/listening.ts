@@ -1,4 +1,4 @@
-import { ruledOut } from '#domain/check-result.ts';
+import { ruledOut } from '#basics/check/check-result.ts';
 import { isApplication, nameOfClient, type Cut } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, ago, messages } from '../format.ts';

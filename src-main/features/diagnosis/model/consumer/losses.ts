@@ -1,7 +1,7 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { changesSince, hasWholeHistory, rolledUp } from '../background.ts';
 import { describeLost, LOST_EFFECT } from '../balance/filter-count.ts';
 import { describeOvertaking, OVERTAKEN_EFFECT } from '../balance/overtaken.ts';

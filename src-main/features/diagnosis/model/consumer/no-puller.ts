@@ -1,6 +1,6 @@
-import type { Worker } from '#domain/call/activity.ts';
-import { ruledOut } from '#domain/check-result.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { ruledOut } from '#basics/check/check-result.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { Worker } from '#broker/observe/call/model/activity.ts';
 import { mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, command, messages } from '../format.ts';

@@ -1,5 +1,5 @@
-import { hasWildcard } from '#domain/subject/subject.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import { describeKeptLoss } from '#features/consumer/model/retained.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import { advice, ago, command, messages, moment, timeOf } from '../format.ts';

@@ -1,6 +1,6 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { formatHeard, MAX_HEARD, type Pull } from '../clients.ts';
 import { advice, duration, waiting, type Evidence } from '../format.ts';
 import type { Cause } from '../rule.ts';

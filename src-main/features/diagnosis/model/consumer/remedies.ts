@@ -1,5 +1,5 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { nanosFromWire, writeDuration } from '#basics/text/duration.ts';
 import { reachesMaxAge } from '../expiry.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, command, duration } from '../format.ts';

@@ -1,5 +1,5 @@
-import { notChecked } from '#domain/check-result.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import { hasWholeHistory } from '../background.ts';
 import type { FilterCount } from '../balance/filter-count.ts';

@@ -1,5 +1,5 @@
-import { notChecked } from '#domain/check-result.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { command } from '../format.ts';
 import { scheduleFacts } from '../schedule-facts.ts';
 import { tally } from './case.ts';

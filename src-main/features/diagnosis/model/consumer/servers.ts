@@ -1,4 +1,4 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { compareCopy } from '../compare-copy.ts';
 import { advice } from '../format.ts';

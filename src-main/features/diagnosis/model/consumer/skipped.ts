@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import { countSequences, startOf, type Sequences } from '../balance/stream-balance.ts';
 import { deliversAll, filters, isCopyBehind, isPaced, standsStill, type ConsumerCase } from './case.ts';

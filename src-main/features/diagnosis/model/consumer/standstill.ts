@@ -1,5 +1,5 @@
-import { compareVersions } from '#domain/config/config-field.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { Finding, Remedy } from '../finding.ts';
 import { advice, command } from '../format.ts';
 import { hasWaitingClient, isPush, isReplicated, nameOf, nextOf, owed, type ConsumerCase } from './case.ts';

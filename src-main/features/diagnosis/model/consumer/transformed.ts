@@ -1,6 +1,6 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
 
 /** Says why a stream's subject transform gives no subject that a filter matches; `null` if it may give one. */
 export function whyTransformMisses(

@@ -1,7 +1,7 @@
-import type { ConsumerActivity, Deliveries, Worker } from '#domain/call/activity.ts';
-import type { Figure } from '#domain/check-result.ts';
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
+import type { ConsumerActivity, Deliveries, Worker } from '#broker/observe/call/model/activity.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { redeliveredInFlight } from '../balance/tally.ts';
 import type { Remedy } from '../finding.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { StreamActivity } from '#domain/call/activity.ts';
-import { LabLimits } from '#domain/limits/limits.ts';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { LabLimits } from '#broker/cluster/limits/model/limits.ts';
+import { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import { KeyCounts } from '#features/kv/model/key-counts.ts';
 import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import { Denial } from '../clients.ts';

@@ -1,6 +1,6 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { formatBytes, writeBytes } from '#basics/text/bytes.ts';
 import type { Stored } from '#features/message/model/publish-outcome.ts';
 import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { advice, messages } from '../format.ts';

@@ -1,5 +1,5 @@
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
 import type { Refused } from '#features/message/model/publish-outcome.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';

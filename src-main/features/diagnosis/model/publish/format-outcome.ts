@@ -1,4 +1,4 @@
-import { formatDuration, nanos } from '#domain/text/duration.ts';
+import { formatDuration, nanos } from '#basics/text/duration.ts';
 import type { PublishOutcome } from '#features/message/model/publish-outcome.ts';
 
 /** The outcome in one sentence, as a prediction. */

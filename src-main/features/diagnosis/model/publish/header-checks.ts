@@ -1,4 +1,4 @@
-import { checkSubject, hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
+import { checkSubject, hasWildcard, subjectsCollide } from '#basics/subject/subject.ts';
 import { refuse, type PublishOutcome, type Refused } from '#features/message/model/publish-outcome.ts';
 import {
   expectedSequence,

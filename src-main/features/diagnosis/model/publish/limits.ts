@@ -1,7 +1,7 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { formatBytes, writeBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, command, diagnosis, messages, type Evidence } from '../format.ts';

@@ -1,4 +1,4 @@
-import { applyTransform, parseTransform } from '#domain/subject/transform/transform.ts';
+import { applyTransform, parseTransform } from '#basics/subject/transform/transform.ts';
 import { refuse, type PublishOutcome } from '#features/message/model/publish-outcome.ts';
 import { hasApiLevel, isTraceOnly, ttlSeconds } from '#features/message/model/server-headers.ts';
 import { subjectIn } from '#features/stream/model/stored-subject.ts';

@@ -1,7 +1,7 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { SERVER_ADVICE } from '#domain/server-codes.ts';
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import type { StreamFieldName } from '#domain/stream/config/schema.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { SERVER_ADVICE } from '#basics/errors/server-codes.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import type { StreamFieldName } from '#basics/nats/stream-config/schema.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, ago, command, duration } from '../format.ts';
 import type { Rule } from '../rule.ts';

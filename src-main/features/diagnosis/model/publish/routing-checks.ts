@@ -1,7 +1,7 @@
-import type { StreamActivity } from '#domain/call/activity.ts';
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { formatCountOf, formatPercent } from '#domain/text/count.ts';
-import { plainName } from '#domain/text/plain-name.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { formatCountOf, formatPercent } from '#basics/text/count.ts';
+import { plainName } from '#basics/text/plain-name.ts';
+import type { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import { describeDroppedSubjects } from '../dropped-subjects.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command } from '../format.ts';

@@ -1,6 +1,6 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { writeBytes } from '#domain/text/bytes.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { writeBytes } from '#basics/text/bytes.ts';
 import { isTraceOnly, ttlSeconds } from '#features/message/model/server-headers.ts';
 import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { addConsumer } from '../add-consumer.ts';

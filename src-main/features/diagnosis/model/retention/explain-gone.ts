@@ -1,6 +1,6 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { RecentChange } from '../background.ts';
 import { deletingLimits, formatLimit, type DeletingLimit } from '../balance/stream-balance.ts';

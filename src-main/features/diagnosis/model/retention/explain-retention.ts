@@ -1,6 +1,6 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatBytes, writeBytes } from '#basics/text/bytes.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { limitsThatDelete } from '#features/config/model/stream/kept-without-ack.ts';
 import { OVERWRITTEN } from '#features/message/model/schedule-loss.ts';
 import { ttlSeconds } from '#features/message/model/server-headers.ts';

@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { GivenUp } from '#features/consumer/model/given-up.ts';
 
 /** A consumer of the stream. */

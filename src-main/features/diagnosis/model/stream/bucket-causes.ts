@@ -1,8 +1,8 @@
-import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
-import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { formatBytes, writeBytes } from '#domain/text/bytes.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { notChecked, ruledOut, toFigures } from '#basics/check/check-result.ts';
+import { canMatch, storedSubjects } from '#basics/subject/stored-subjects.ts';
+import { formatBytes, writeBytes } from '#basics/text/bytes.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
 import { renamesSubjects } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';

@@ -1,5 +1,5 @@
-import { notChecked, toFigures } from '#domain/check-result.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { notChecked, toFigures } from '#basics/check/check-result.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import { changesSince } from '../background.ts';
 import { countSequences, limitsAtWork, skipsSequences, startOf } from '../balance/stream-balance.ts';
 import { filters, tally } from '../consumer/case.ts';

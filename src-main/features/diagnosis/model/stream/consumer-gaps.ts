@@ -1,5 +1,5 @@
-import { notChecked } from '#domain/check-result.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { hasWholeHistory } from '../background.ts';
 import { givenUpOf, isPush, owed, tally, type ConsumerCase } from '../consumer/case.ts';
 import type { Rule } from '../rule.ts';

@@ -1,5 +1,5 @@
-import type { Figure } from '#domain/check-result.ts';
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
+import type { Figure } from '#basics/check/check-result.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
 import { filters, givenUpOf, owed, tally, type ConsumerCase } from '../consumer/case.ts';
 import { hasForgottenAcks } from '../consumer/unread.ts';
 import { countGivenUp } from '../given-up-remedies.ts';

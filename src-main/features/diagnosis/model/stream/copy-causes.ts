@@ -1,6 +1,6 @@
-import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { formatCount, formatFew } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { notChecked, ruledOut } from '#basics/check/check-result.ts';
+import { formatCount, formatFew } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { COMPARE_IDS, compareCopy, copiedUpTo, dropsReusedIds } from '../compare-copy.ts';
 import { advice, command, lower } from '../format.ts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import type { Background } from '../background.ts';
 import type { ConsumerCase } from '../consumer/case.ts';
 import { caseOfCounters } from '../consumer/from-counters.ts';

@@ -1,6 +1,6 @@
-import { notChecked, type Figure } from '#domain/check-result.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount, formatFew } from '#domain/text/count.ts';
+import { notChecked, type Figure } from '#basics/check/check-result.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount, formatFew } from '#basics/text/count.ts';
 import { backgroundFacts, backgroundGaps, dropped, rolledUp } from '../background.ts';
 import { hasChanged, streamBalance } from '../balance/stream-balance.ts';
 import { damaged, isDamaged, unreadable } from '../damaged.ts';

@@ -1,5 +1,5 @@
-import { isSlip } from '#domain/subject/near-miss.ts';
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
+import { isSlip } from '#basics/subject/near-miss.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
 import { addConsumer } from '../add-consumer.ts';
 import { hasChanged } from '../balance/stream-balance.ts';
 import { filters, givenUpOf, isSingle, owed, type ConsumerCase } from '../consumer/case.ts';

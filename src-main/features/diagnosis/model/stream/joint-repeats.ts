@@ -1,5 +1,5 @@
-import { toFigures } from '#domain/check-result.ts';
-import { formatCount, formatFew } from '#domain/text/count.ts';
+import { toFigures } from '#basics/check/check-result.ts';
+import { formatCount, formatFew } from '#basics/text/count.ts';
 import { countSequences, startOfFlow } from '../balance/stream-balance.ts';
 import { filters, isSingle, tally } from '../consumer/case.ts';
 import { isLargeShare } from '../consumer/repeats.ts';

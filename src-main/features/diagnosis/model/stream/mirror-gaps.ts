@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { countSequences, limitsAtWork, skipsSequences, startOfFlow } from '../balance/stream-balance.ts';
 import type { Rule } from '../rule.ts';
 import { streamSettings } from '../settings.ts';

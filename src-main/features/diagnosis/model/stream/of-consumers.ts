@@ -1,5 +1,5 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatFew } from '#domain/text/count.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { busy } from '../consumer/backlog.ts';
 import { isAcking, isAsked, isSingle, nameOf, type ConsumerCase } from '../consumer/case.ts';
 import { judgeConsumer, ruleOf } from '../consumer/rules.ts';

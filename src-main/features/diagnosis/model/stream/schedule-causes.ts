@@ -1,5 +1,5 @@
-import { notChecked } from '#domain/check-result.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { notChecked } from '#basics/check/check-result.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import type { ScheduleLoss } from '#features/message/model/pending-schedule.ts';
 import { scheduleRisks } from '#features/stream/model/schedule-risks.ts';
 import { filters } from '../consumer/case.ts';

@@ -1,5 +1,5 @@
-import { notChecked, toFigures } from '#domain/check-result.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { notChecked, toFigures } from '#basics/check/check-result.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import { countSequences, startOf } from '../balance/stream-balance.ts';
 import { dropsReusedIds } from '../compare-copy.ts';
 import { advice, duration } from '../format.ts';

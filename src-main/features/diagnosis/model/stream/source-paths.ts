@@ -1,6 +1,6 @@
-import { toFigures } from '#domain/check-result.ts';
-import type { StreamSource } from '#domain/stream/config/schema.ts';
-import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
+import { toFigures } from '#basics/check/check-result.ts';
+import type { StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { canMatch, storedSubjects } from '#basics/subject/stored-subjects.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import { advice } from '../format.ts';
 import type { Rule } from '../rule.ts';

@@ -1,4 +1,4 @@
-import type { StreamActivity } from '#domain/call/activity.ts';
+import type { StreamActivity } from '#broker/observe/call/model/activity.ts';
 import type { KeyCounts } from '#features/kv/model/key-counts.ts';
 import type { PendingSchedule } from '#features/message/model/pending-schedule.ts';
 import type { UnusedChunks } from '#features/object/model/unused-chunks.ts';

@@ -1,8 +1,8 @@
-import { ruledOut, toFigures } from '#domain/check-result.ts';
-import { quorumOf } from '#domain/lab/topology.ts';
-import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
-import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { ruledOut, toFigures } from '#basics/check/check-result.ts';
+import { hasWildcard, subjectsCollide } from '#basics/subject/subject.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatLength, formatUptime } from '#basics/text/elapsed.ts';
+import { quorumOf } from '#broker/cluster/lab/model/topology.ts';
 import { writeFailed } from '../background.ts';
 import {
   countSequences,

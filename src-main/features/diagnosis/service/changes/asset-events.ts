@@ -1,6 +1,6 @@
-import { isTerminatedByDeletion } from '#domain/lab/advisory.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { isTerminatedByDeletion } from '#broker/cluster/raft/model/advisory.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { originsIn } from '#features/stream/model/copy-facts.ts';
 import type { RecentChange } from '../../model/background.ts';

@@ -1,5 +1,5 @@
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import { describeKeptLoss } from '#features/consumer/model/retained.ts';
 import { OF_COPY, OWN_READER } from '#features/stream/model/consumer.ts';
 import type { RecentChange } from '../../model/background.ts';

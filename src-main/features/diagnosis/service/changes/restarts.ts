@@ -1,4 +1,4 @@
-import { consumerGroupId } from '#domain/lab/raft-view.ts';
+import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { kindInfo } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { RecentChange } from '../../model/background.ts';

@@ -1,4 +1,4 @@
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { consumerGroupId, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { kindInfo } from '#features/event/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { Change } from '#features/history/model/change.ts';

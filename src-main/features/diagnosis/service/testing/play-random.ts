@@ -8,8 +8,8 @@ import {
   type StreamConfig,
 } from '@nats-io/jetstream';
 import { createInbox, headers, type Msg, type NatsConnection } from '@nats-io/transport-node';
+import { readAckSubject } from '#basics/nats/ack-subject.ts';
 import { until } from '#broker/testing/index.ts';
-import { readAckSubject } from '#domain/consumer/ack-subject.ts';
 import { headerOf, type RandomConsumer, type Step, type WithHeader } from './random-consumer.ts';
 
 const EXPIRY_MS = 1_300;

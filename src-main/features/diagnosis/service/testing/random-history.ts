@@ -1,7 +1,7 @@
 import { JetStreamApiError, type ConsumerConfig, type JetStreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node';
 import fc from 'fast-check';
-import { readAckSubject } from '#domain/consumer/ack-subject.ts';
+import { readAckSubject } from '#basics/nats/ack-subject.ts';
 
 const TIMEOUT = { timeout: 20_000 };
 

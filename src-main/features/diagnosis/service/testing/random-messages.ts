@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 
 /**
  * A randomly generated message for a test stream. In its strings, `S` is replaced by the first token of the stream's

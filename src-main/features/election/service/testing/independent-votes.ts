@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import { peerIdOf } from '#broker/cluster/peer-id.ts';
-import { SYSTEM_USER } from '#broker/config/index.ts';
+import { SYSTEM_USER } from '#broker/cluster/config/index.ts';
+import { peerIdOf } from '#broker/cluster/lab/peer-id.ts';
 import type { TestCore } from '#core/testing/test-core.ts';
 
 const NODES = ['n1', 'n2', 'n3'];

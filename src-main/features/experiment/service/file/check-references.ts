@@ -1,6 +1,6 @@
-import { isMemberStep, type ExperimentFile, type UserSpec } from '#domain/experiment/experiment-file.ts';
-import type { NodeAim } from '#domain/lab/fault.ts';
-import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
+import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#basics/subject/subject.ts';
+import type { NodeAim } from '#broker/cluster/fault/model/fault.ts';
+import { isMemberStep, type ExperimentFile, type UserSpec } from '#broker/experiment/model/experiment-file.ts';
 import type { Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
 /**

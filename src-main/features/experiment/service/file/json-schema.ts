@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ExperimentFile } from '#domain/experiment/experiment-file.ts';
+import { ExperimentFile } from '#broker/experiment/model/experiment-file.ts';
 
 /**
  * The JSON Schema of an experiment file, for editors: `resources/schemas/experiment.schema.json`. `parseExperiment`

@@ -1,4 +1,4 @@
-import { ExperimentFile } from '#domain/experiment/experiment-file.ts';
+import { ExperimentFile } from '#broker/experiment/model/experiment-file.ts';
 import {
   describeUnknown,
   readYamlFile,

@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { readReport, type ReportHistory } from '#broker/experiment/index.ts';
-import { ExperimentRun, type ExperimentStatus } from '#domain/experiment/experiment.ts';
+import { ExperimentRun, type ExperimentStatus } from '#broker/experiment/model/experiment.ts';
 import { deltaOf } from '#features/recording/model/delta.ts';
 import { recordingError } from '#features/recording/model/errors.ts';
 import { writeLine, type ChunkLine } from '#features/recording/service/lines.ts';

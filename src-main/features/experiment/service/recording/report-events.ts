@@ -1,7 +1,7 @@
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
+import { operationOfEvent } from '#broker/cluster/lab/model/node-operations.ts';
 import type { ReportHistory } from '#broker/experiment/index.ts';
-import type { ExperimentRun } from '#domain/experiment/experiment.ts';
-import { isNodeName } from '#domain/lab/node-name.ts';
-import { operationOfEvent } from '#domain/lab/node-operations.ts';
+import type { ExperimentRun } from '#broker/experiment/model/experiment.ts';
 import { StoredEventKind, type TimelineEvent } from '#features/event/model/event.ts';
 
 type Description = Pick<TimelineEvent, 'lane' | 'kind' | 'title' | 'text'> & Partial<TimelineEvent> & { at: number };

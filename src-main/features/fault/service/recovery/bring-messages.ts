@@ -1,6 +1,6 @@
-import { pollUntil } from '#broker/wait/index.ts';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { AckWindow } from '#features/message/service/publish/ack-window.ts';
 import { headersOf, type Outgoing } from '#features/message/service/publish/outgoing.ts';

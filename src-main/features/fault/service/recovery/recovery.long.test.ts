@@ -1,8 +1,8 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
+import { NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
-import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 
 const MINUTE_MS = 60_000;
 

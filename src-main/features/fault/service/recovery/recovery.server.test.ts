@@ -1,8 +1,8 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
+import { NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
-import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 
 test('a stream goes on in the other region when its own is cut off, and comes back whole', async () => {
   await using lab = await shapedLab(NAMED_SHAPES.regions);

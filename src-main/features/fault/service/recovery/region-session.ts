@@ -1,9 +1,9 @@
-import { waitUntil } from '#broker/wait/index.ts';
-import { apiSubjects } from '#domain/api-subjects.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { LabSite } from '#domain/lab/lab-shape.ts';
-import { quorumOf } from '#domain/lab/topology.ts';
-import { natsError } from '#domain/nats-errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { apiSubjects } from '#basics/nats/api-subjects.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
+import type { LabSite } from '#broker/cluster/lab/model/lab-shape.ts';
+import { quorumOf } from '#broker/cluster/lab/model/topology.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import { AccountSession } from '#platform/nats/account-session.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { ofServers, passes, type Check } from '../check.ts';
 
 const MAX_ASSETS = 1_000;

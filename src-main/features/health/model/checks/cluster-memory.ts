@@ -1,4 +1,4 @@
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { ofServers, passes, type Check } from '../check.ts';
 
 const MAX_RATIO = 1.5;

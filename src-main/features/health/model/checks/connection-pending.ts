@@ -1,5 +1,5 @@
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatPercent } from '#domain/text/count.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatPercent } from '#basics/text/count.ts';
 import { absentNodes, passes, unreported, type Check, type Judged } from '../check.ts';
 
 const MAX_SHARE = 0.5;

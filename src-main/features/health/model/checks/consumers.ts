@@ -1,4 +1,4 @@
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { ackWaitMs, mayBeAtWork } from '#features/consumer/model/at-work.ts';
 import { blockedForMs, STUCK_MS } from '#features/diagnosis/model/consumer/blocked.ts';
 import {

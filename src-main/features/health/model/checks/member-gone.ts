@@ -1,6 +1,6 @@
-import type { NodeState } from '#domain/lab/node.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import type { Trouble } from '#features/diagnosis/model/trouble.ts';
 import { inconclusive, passes, unreported, type Check, type Judged, type Judgement } from '../check.ts';
 import { lastContact } from '../last-contact.ts';

@@ -1,5 +1,5 @@
-import type { NodeState } from '#domain/lab/node.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { NodeState } from '#broker/cluster/lab/model/node.ts';
 import type { Trouble } from '#features/diagnosis/model/trouble.ts';
 import { passes, unchecked, unreported, type Check, type Judged, type Judgement } from '../check.ts';
 import type { NodeSnapshot } from '../cluster-snapshot.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { absentNodes, ofCluster, passes, unreported, type Check } from '../check.ts';
 
 const MAX_PENDING = 500;

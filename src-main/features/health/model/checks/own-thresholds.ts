@@ -1,4 +1,4 @@
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { ofConsumers, ofStreams, passes, type Check } from '../check.ts';
 import { keyTrouble, ownLimit, ownTrouble } from '../monitor-keys.ts';
 

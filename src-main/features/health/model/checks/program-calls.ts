@@ -1,4 +1,4 @@
-import { formatClockMs } from '#domain/text/elapsed.ts';
+import { formatClockMs } from '#basics/text/elapsed.ts';
 import { passes, unchecked, type Check, type Judged } from '../check.ts';
 
 const CLUSTER = { kind: 'cluster' } as const;

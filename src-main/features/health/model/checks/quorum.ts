@@ -1,4 +1,4 @@
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import { whoOf } from '#features/diagnosis/model/format.ts';
 import {

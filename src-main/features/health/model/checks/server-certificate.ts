@@ -1,4 +1,4 @@
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { inconclusive, ofServers, passes, type Check } from '../check.ts';
 
 const DAY_MS = 86_400_000;

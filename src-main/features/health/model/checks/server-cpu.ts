@@ -1,4 +1,4 @@
-import { formatPercent } from '#domain/text/count.ts';
+import { formatPercent } from '#basics/text/count.ts';
 import { ofServers, passes, type Check } from '../check.ts';
 
 const MAX_PERCENT = 90;

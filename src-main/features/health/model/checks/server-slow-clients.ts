@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatUptime } from '#basics/text/elapsed.ts';
 import { ofServers, passes, unreported, type Check } from '../check.ts';
 
 const RECENT_MS = 10 * 60_000;

@@ -1,5 +1,5 @@
-import type { Jsz } from '#domain/monitor/jsz.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import type { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
 import { ofNodes, passes, unreported, type Check } from '../check.ts';
 import { nearLimit } from '../share.ts';
 

@@ -1,6 +1,6 @@
-import type { StreamDetail } from '#domain/monitor/jsz.ts';
-import type { StreamSource } from '#domain/stream/config/schema.ts';
-import { storedSubjects } from '#domain/subject/stored-subjects.ts';
+import type { StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { storedSubjects } from '#basics/subject/stored-subjects.ts';
+import type { StreamDetail } from '#broker/cluster/monitor/model/jsz.ts';
 import { compareCopy, copiedUpTo } from '#features/diagnosis/model/compare-copy.ts';
 import type { Trouble } from '#features/diagnosis/model/trouble.ts';
 import { LASTING_MS } from '#features/diagnosis/model/watch-time.ts';

@@ -1,4 +1,4 @@
-import { backsBucket, bucketKindOf } from '#domain/stream/bucket-stream.ts';
+import { backsBucket, bucketKindOf } from '#basics/nats/bucket-stream.ts';
 import { action, advice, whoOf } from '#features/diagnosis/model/format.ts';
 import { mayOutgrowLimits } from '#features/diagnosis/model/full-mirror.ts';
 import { compactRemedies } from '#features/diagnosis/model/markers.ts';

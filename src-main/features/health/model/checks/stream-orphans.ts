@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { givenUp } from '#features/consumer/model/given-up.ts';
 import { copiesOf, namesOfCopying } from '#features/diagnosis/model/copied-by.ts';

@@ -1,4 +1,4 @@
-import { formatPercent } from '#domain/text/count.ts';
+import { formatPercent } from '#basics/text/count.ts';
 import { ofStreams, passes, unreported, type Check } from '../check.ts';
 
 const MAX_SHARE = 0.1;

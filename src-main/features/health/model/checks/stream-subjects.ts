@@ -1,5 +1,5 @@
-import { backsBucket } from '#domain/stream/bucket-stream.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { backsBucket } from '#basics/nats/bucket-stream.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { compactRemedies } from '#features/diagnosis/model/markers.ts';
 import { ofStreams, passes, type Check } from '../check.ts';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Jsz } from '#domain/monitor/jsz.ts';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
 import type { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { earlierOf, judgeHealth } from '../judge-health.ts';
 import { snapshotOf } from '../testing/consumer-snapshot.ts';

@@ -1,4 +1,4 @@
-import { bucketKindOf } from '#domain/stream/bucket-stream.ts';
+import { bucketKindOf } from '#basics/nats/bucket-stream.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
 import { inconclusive, ofStreams, passes, unchecked, type Check } from '../check.ts';
 

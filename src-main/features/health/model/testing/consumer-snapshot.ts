@@ -1,4 +1,4 @@
-import { Jsz } from '#domain/monitor/jsz.ts';
+import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
 import type { ConsumerConfig } from '#features/config/model/consumer/schema.ts';
 import type { ConsumerFigures } from '#features/stream/model/consumer.ts';
 import type { ClusterSnapshot } from '../cluster-snapshot.ts';

@@ -1,4 +1,4 @@
-import { fileText } from '#domain/text/file-text.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import { archivedConsumers } from '../formats/backup/backup-archive.ts';
 import { crossFileVariableRemarks, type IncludedText } from '../formats/server-conf/includes.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';

@@ -1,4 +1,4 @@
-import { fileText } from '#domain/text/file-text.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import { catalogPage, faultOfPage, importCatalog } from '../formats/event-catalog/event-catalog.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { missingPart } from '../imported-design.ts';

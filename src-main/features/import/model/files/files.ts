@@ -1,4 +1,4 @@
-import { lossyText } from '#domain/text/file-text.ts';
+import { lossyText } from '#basics/text/file-text.ts';
 import { isDeclaredDesign } from '../formats/design/design-text.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { importDesign, isDesignText, type ImportResult } from '../index.ts';

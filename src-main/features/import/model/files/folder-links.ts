@@ -1,4 +1,4 @@
-import { lossyText } from '#domain/text/file-text.ts';
+import { lossyText } from '#basics/text/file-text.ts';
 import { includedPath, resolved } from '../formats/server-conf/includes.ts';
 import { readHcl } from '../formats/terraform/hcl.ts';
 import { binaryKind } from '../source/other-kinds.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { lossyText } from '#domain/text/file-text.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { lossyText } from '#basics/text/file-text.ts';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { catalogPage, importCatalog, type CatalogPage } from '../formats/event-catalog/event-catalog.ts';

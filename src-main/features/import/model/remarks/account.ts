@@ -1,4 +1,4 @@
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { ImportedDesign, ReadLine } from '../imported-design.ts';
 import { type Place, type Reason, type Remark, type RemarkCode } from './remark.ts';
 import { formatWhy, sentenceOf, wordingOf } from './sentence.ts';

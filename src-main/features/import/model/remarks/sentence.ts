@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { CATALOGUE } from './catalogue.ts';
 import type { Fact, Place, Reason, Remark } from './remark.ts';
 import type { Wording } from './wording.ts';

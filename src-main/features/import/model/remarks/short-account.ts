@@ -1,4 +1,4 @@
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { ImportedDesign } from '../imported-design.ts';
 import { describeEntry, entryOf, findingsOf, type Finding } from './account.ts';

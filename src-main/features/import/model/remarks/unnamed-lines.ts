@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import { saysSubjects } from '../formats/table/column-titles.ts';
 import type { ReadLine } from '../imported-design.ts';
 import { remark, type Remark } from './remark.ts';

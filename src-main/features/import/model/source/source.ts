@@ -1,6 +1,6 @@
-import { LinePositions } from '#domain/text/line-positions.ts';
-import { withoutFence } from '#domain/text/pasted-text.ts';
-import { readYaml, type TextDocuments, type TextProblem } from '#domain/yaml/read-yaml.ts';
+import { LinePositions } from '#basics/text/line-positions.ts';
+import { withoutFence } from '#basics/text/pasted-text.ts';
+import { readYaml, type TextDocuments, type TextProblem } from '#basics/yaml/read-yaml.ts';
 import { keysInMemory } from '#features/design/model/text/comments.ts';
 import type { ChosenColumns } from '../formats/table/column-uses.ts';
 import { plainCharacters } from './plain-characters.ts';

@@ -1,4 +1,4 @@
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 import type { PlannedStream } from '#features/design/model/document.ts';
 import { KvBucketDraft, kvStreamConfig } from '#features/kv/model/kv-config.ts';
 import { MAX_HISTORY } from '#features/kv/model/kv-kind.ts';

@@ -1,7 +1,7 @@
-import type { FieldUnit } from '#domain/config/config-field.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { FieldUnit } from '#basics/nats/config-field.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { consumerFields } from '#features/config/model/consumer/fields/all.ts';
 import { formatChoice } from '#features/config/model/format-choice.ts';
 import { streamFields } from '#features/config/model/stream/fields/all.ts';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { parseDuration } from '#domain/text/duration.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { gapsOf, read } from '../testing/read-import.ts';
 

@@ -1,4 +1,4 @@
-import { nanos, writeDuration } from '#domain/text/duration.ts';
+import { nanos, writeDuration } from '#basics/text/duration.ts';
 import type { PlannedSubject } from '#features/design/model/document.ts';
 import type { Fields } from '../imported-design.ts';
 import { reason, type Reason } from '../remarks/remark.ts';

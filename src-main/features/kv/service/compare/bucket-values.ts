@@ -1,5 +1,5 @@
-import { commandError } from '#domain/command-errors.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../../model/errors.ts';

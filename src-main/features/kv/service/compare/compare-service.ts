@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
-import { commandError } from '#domain/command-errors.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { fieldDifferences, readDocument, takeFields, writeDocument } from '#domain/text/json-fields.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { fieldDifferences, readDocument, takeFields, writeDocument } from '#basics/text/json-fields.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { InputOf } from '#features/contracts.ts';
 import type { OpenedTarget } from '#features/target/service/target.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';

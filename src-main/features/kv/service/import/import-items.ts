@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { KvExisting } from '../../model/kv-bulk.ts';
 import type { BucketInfo } from '../bucket-info.ts';
 import { fateOf, markEntry, putEntry, type KeyTools } from '../entries.ts';

@@ -1,5 +1,5 @@
-import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatBytes, formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { Turns } from '#platform/rpc/turns.ts';
 import { kvError } from '../../model/errors.ts';
 import type { KvExisting, KvImportPlan, KvOddNames } from '../../model/kv-bulk.ts';

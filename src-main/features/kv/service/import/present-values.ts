@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import { isMaskOf } from '#features/message/service/secret-values.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';

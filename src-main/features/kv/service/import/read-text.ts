@@ -1,5 +1,5 @@
 import { setImmediate as turn } from 'node:timers/promises';
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { WorkerThread } from '#platform/worker-thread.ts';
 import { kvError } from '../../model/errors.ts';
 import { requireImportSize, splitAdvice } from '../../model/import-format.ts';

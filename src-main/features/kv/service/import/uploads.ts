@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import { kvError } from '../../model/errors.ts';
 import type { KvImportPlan } from '../../model/kv-bulk.ts';
 import type { BulkItems } from '../jobs/bulk-job.ts';

@@ -1,5 +1,5 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { KeyTable } from './key-table.ts';
 import { parseText } from './parse-text.ts';
 import type { ReadOutcome, ReadTask } from './read-text.ts';

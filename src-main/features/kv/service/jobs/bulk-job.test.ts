@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import { BulkJob, refusedItem, type BulkItem } from './bulk-job.ts';
 
 const about = { kind: 'delete', bucket: 'b', title: 'Delete' } as const;

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { isTransient, isUndecided } from '#features/bucket/service/acked-write.ts';
 import { Turns } from '#platform/rpc/turns.ts';
 import { kvError } from '../../model/errors.ts';

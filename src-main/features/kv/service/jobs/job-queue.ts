@@ -1,5 +1,5 @@
-import type { Actor } from '#domain/lab/node.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { ActionListener } from '#features/event/service/with-timeline.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { kvError } from '../../model/errors.ts';

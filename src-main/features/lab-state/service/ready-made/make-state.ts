@@ -1,4 +1,4 @@
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import type { PlaygroundState } from '#features/consumer/model/playground.ts';
 import type { Host } from '#features/contracts.ts';
 import { newKvDraft } from '#features/kv/model/kv-config.ts';

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { formatCount } from '#domain/text/count.ts';
-import { parseYamlValue } from '#domain/yaml/parse-yaml.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { parseYamlValue } from '#basics/yaml/parse-yaml.ts';
 import type { ReadyMadeState } from '../../model/lab-state.ts';
 import { ReadyMadeFile } from './ready-made-file.ts';
 

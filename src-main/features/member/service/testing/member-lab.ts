@@ -1,9 +1,9 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { MemberChange, MemberOperation } from '#broker/cluster/member/model/member-change.ts';
 import { findFirstPortForAnyShape, until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
 
 /** Starts a lab of three nodes whose elections are quick, and whose ports leave room for six nodes. */
 export async function quickLab(options: Parameters<typeof TestCore.ready>[0] = {}): Promise<TestCore> {

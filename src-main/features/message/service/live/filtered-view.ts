@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { LiveFilter } from '../../model/live.ts';
 import type { Arrival, MessageRing } from './message-ring.ts';
 

@@ -1,7 +1,7 @@
 import { randomUUID } from 'node:crypto';
-import { commandError } from '#domain/command-errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { nodeOfConnection, openTaskConnection } from '#features/target/service/task-connection.ts';
 import { WatchedSessions } from '#features/target/service/watched-sessions.ts';

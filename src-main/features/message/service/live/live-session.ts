@@ -1,6 +1,6 @@
 import type { MsgHdrs, NatsConnection } from '@nats-io/transport-node';
-import { isAckSubject } from '#domain/consumer/ack-subject.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { isAckSubject } from '#basics/nats/ack-subject.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { messageError } from '../../model/errors.ts';

@@ -1,5 +1,5 @@
 import type { Msg, MsgHdrs, NatsConnection, Subscription } from '@nats-io/transport-node';
-import { isAckSubject } from '#domain/consumer/ack-subject.ts';
+import { isAckSubject } from '#basics/nats/ack-subject.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { TurnQueue } from '#platform/rpc/turns.ts';
 import type { LiveSource as SourceSpec } from '../../model/live.ts';

@@ -1,5 +1,5 @@
-import { formatJson } from '#domain/text/json-text.ts';
-import { PrettyText } from '#domain/text/pretty-text.ts';
+import { formatJson } from '#basics/text/json-text.ts';
+import { PrettyText } from '#basics/text/pretty-text.ts';
 import type { DecodedPayload, Packing, PayloadForm } from '../../model/payload.ts';
 import { Malformed } from './formats/byte-reader.ts';
 import { writeCbor } from './formats/cbor.ts';

@@ -1,5 +1,5 @@
-import { formatJson } from '#domain/text/json-text.ts';
-import { PrettyText, type ValueSink } from '#domain/text/pretty-text.ts';
+import { formatJson } from '#basics/text/json-text.ts';
+import { PrettyText, type ValueSink } from '#basics/text/pretty-text.ts';
 import type { PayloadForm } from '../../model/payload.ts';
 import { writeCbor } from './formats/cbor.ts';
 import { utf8 } from './formats/format-value.ts';

@@ -1,4 +1,4 @@
-import { parseExactJson } from '#domain/text/exact-json.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';

@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import protobuf from 'protobufjs';
 import descriptor from 'protobufjs/google/protobuf/descriptor.json' with { type: 'json' };
-import { readLimited, replaceFile } from '#broker/files/index.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { readLimited, replaceFile } from '#basics/node/files/index.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import type { SchemaFile } from '../../model/payload.ts';
 import type { FieldShape, ProtobufShapes } from './formats/protobuf.ts';
 

@@ -1,4 +1,4 @@
-import { unpackBlock } from '#domain/bytes/snappy-block.ts';
+import { unpackBlock } from '#basics/bytes/snappy-block.ts';
 
 /**
  * The bytes with which snappy's framing format begins. The first byte alone does not identify the format, because a raw

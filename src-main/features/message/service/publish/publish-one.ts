@@ -1,9 +1,9 @@
 import { Buffer } from 'node:buffer';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
-import { isServerError, translateClientError } from '#domain/client-errors.ts';
-import { isJetlabError, type JetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
-import { translateServerError } from '#domain/server-errors.ts';
+import { isServerError, translateClientError } from '#basics/errors/client-errors.ts';
+import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
+import { translateServerError } from '#basics/errors/server-errors.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { messageError } from '../../model/errors.ts';
 import type { PublishResult, Reply } from '../../model/publish.ts';
 import { serviceErrorOf } from '../service-error.ts';

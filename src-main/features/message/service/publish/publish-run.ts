@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { Pacer, sliceOf } from '#broker/load/index.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { Pacer, sliceOf } from '#broker/cluster/load/index.ts';
 import type { Cell } from '#platform/rpc/cell.ts';
 import { Turns } from '#platform/rpc/turns.ts';
 import { judgeReply } from '../../model/judge-reply.ts';

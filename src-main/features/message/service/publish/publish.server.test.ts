@@ -1,10 +1,10 @@
 import { jetstreamManager, RetentionPolicy } from '@nats-io/jetstream';
 import { headers } from '@nats-io/transport-node';
 import { beforeAll, expect, test } from 'vitest';
+import { Access } from '#broker/cluster/access/model/access.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
 import { newStreamConfig } from '#features/config/model/stream/index.ts';
 import { ackRemark } from '../../model/ack-remark.ts';
 import { EMPTY_DRAFT, NO_OPTIONS } from '../../model/empty-draft.ts';

@@ -1,5 +1,5 @@
-import { natsError } from '#domain/nats-errors.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import type { PublishDraft } from '../../model/publish-draft.ts';

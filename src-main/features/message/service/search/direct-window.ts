@@ -1,4 +1,4 @@
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import { readDirectly, storedMessage, type DirectAnswer } from '../direct-get.ts';
 import type { Servers, StoredMessage } from '../stored-message.ts';
 import type { SearchedMessage, Verdict } from './matcher.ts';

@@ -1,6 +1,6 @@
 import { jsonpath } from 'json-p3';
 import { RE2JS } from 're2js';
-import { parseExactJson } from '#domain/text/exact-json.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
 import { messageError } from '../../model/errors.ts';
 import type { SearchQuery } from '../../model/message.ts';
 import { payloadJson, valuesAt } from '../json-path.ts';

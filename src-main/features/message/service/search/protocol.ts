@@ -1,5 +1,5 @@
-import type { Login } from '#broker/login/index.ts';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { Server } from '#platform/nats/dial.ts';
 import type { Pace } from '#platform/nats/pinned-connection.ts';
 import type { MessageRow, SearchQuery } from '../../model/message.ts';

@@ -1,4 +1,4 @@
-import { JetlabError } from '#domain/errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { WorkerThread } from '#platform/worker-thread.ts';
 import type { SearchState } from '../../model/message.ts';

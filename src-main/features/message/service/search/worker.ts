@@ -1,7 +1,7 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { waitUntil } from '#broker/wait/index.ts';
-import { translateClientError } from '#domain/client-errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { translateClientError } from '#basics/errors/client-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
 import { NodeConnections } from '#platform/nats/node-connections.ts';
 import { matcherOf } from './matcher.ts';
 import type { SearchTask, SearchEvent } from './protocol.ts';

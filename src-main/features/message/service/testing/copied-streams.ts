@@ -5,9 +5,9 @@ import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
 import type { NatsConnection } from '@nats-io/transport-node';
 import fc from 'fast-check';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
 
 const MESSAGES = 300;
 const KEYS = 12;

@@ -1,8 +1,8 @@
 import { createInbox, type NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
-import { pollUntil, waitUntil } from '#broker/wait/index.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { pollUntil, waitUntil } from '#basics/node/wait/index.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { subjectIn } from '#features/stream/model/stored-subject.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';

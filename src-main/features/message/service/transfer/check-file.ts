@@ -1,6 +1,6 @@
 import { stat } from 'node:fs/promises';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatCount } from '#domain/text/count.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { formatCount } from '#basics/text/count.ts';
 import type { ImportReport } from '../../model/transfer.ts';
 import type { FileLine } from './line-reader.ts';
 import { readLine } from './message-line.ts';

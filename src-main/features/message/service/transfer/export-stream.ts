@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createWriteStream } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { CSV_BOM } from '#domain/text/csv.ts';
+import { CSV_BOM } from '#basics/text/csv.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Range } from '../require-whole.ts';
 import type { ExportMask } from '../secret-values.ts';

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { TextDecoder } from 'node:util';
-import { encodingOf } from '#domain/text/file-text.ts';
+import { encodingOf } from '#basics/text/file-text.ts';
 
 /** The maximum length of a line in bytes. That is enough for a payload of almost 12 MiB in base64. */
 const LONGEST_LINE = 16 * 1024 * 1024;

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { CSV_BOM } from '#domain/text/csv.ts';
+import { CSV_BOM } from '#basics/text/csv.ts';
 import { CSV_HEAD, readLine, writeCsv, writeLine } from './message-line.ts';
 
 const message = (data: Uint8Array, headers: [string, string][] = []) => ({

@@ -1,9 +1,9 @@
 import { Buffer } from 'node:buffer';
 import { z } from 'zod';
-import { checkSubject, describeSubjectProblem, hasWildcard } from '#domain/subject/subject.ts';
-import { csvCell } from '#domain/text/csv.ts';
-import { parseExactJson } from '#domain/text/exact-json.ts';
-import '#domain/problem-texts.ts';
+import { checkSubject, describeSubjectProblem, hasWildcard } from '#basics/subject/subject.ts';
+import { csvCell } from '#basics/text/csv.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** An exported message. */
 export interface LineMessage {

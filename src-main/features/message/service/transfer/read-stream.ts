@@ -1,5 +1,5 @@
-import { JetlabError } from '#domain/errors.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { readBatch, type Batch } from '../direct-get.ts';

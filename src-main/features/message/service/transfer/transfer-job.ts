@@ -1,5 +1,5 @@
-import { JetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { TransferJob } from '../../model/transfer.ts';
 
 const MAX_PROBLEMS = 200;

@@ -1,5 +1,5 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { PlayPlan } from '../plan.ts';
 import type { Ledger } from './ledger.ts';

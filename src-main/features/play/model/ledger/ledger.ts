@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { MessageRoutes, type Stop } from '#features/canvas/model/message-routes.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';

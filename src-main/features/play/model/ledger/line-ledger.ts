@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { LossCause } from '../balance.ts';
 import type { LossEvidence, PublishError } from '../explain-loss.ts';
 import type { PlanLine } from '../plan.ts';

@@ -1,4 +1,4 @@
-import { LatencyHistogram } from '#domain/latency-histogram.ts';
+import { LatencyHistogram } from '#broker/cluster/load/model/latency-histogram.ts';
 import { TREND_MS } from '#features/design/model/flow/backlog.ts';
 import type { Spread } from '../times.ts';
 

@@ -1,4 +1,4 @@
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { PlanLine, PlayPlan } from '../../model/plan.ts';
 import type { StandIn } from './stand-in.ts';
 

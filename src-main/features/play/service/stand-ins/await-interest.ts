@@ -1,5 +1,5 @@
 import { createInbox } from '@nats-io/nats-core';
-import { waitUntil } from '#broker/wait/index.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
 import type { Instance } from './instance.ts';
 
 const TIMEOUT_MS = 5_000;

@@ -1,5 +1,5 @@
 import type { Msg } from '@nats-io/transport-node';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { highestOf, scaledBy } from '#features/play/model/plan-stand-ins.ts';
 import type { PlanHandler, PlanLine, PlanOutput } from '#features/play/model/plan.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { createInbox, type Msg, type NatsConnection, type Subscription } from '@nats-io/nats-core';
-import { Pull } from '#broker/client/index.ts';
-import { isAckSubject, type DeliveryInfo } from '#domain/consumer/ack-subject.ts';
+import { isAckSubject, type DeliveryInfo } from '#basics/nats/ack-subject.ts';
+import { Pull } from '#broker/cluster/client/index.ts';
 import { patternOf } from '../../model/ledger/due-lines.ts';
 import type { LineLedger } from '../../model/ledger/line-ledger.ts';
 import { isLimit, type PlanConsumer } from '../../model/plan.ts';

@@ -1,4 +1,4 @@
-import { sendToParent, serveParent } from '#broker/forked/serve-parent.ts';
+import { sendToParent, serveParent } from '#basics/node/forked/serve-parent.ts';
 import { Player } from './player.ts';
 import type { FromStandIns, ToStandIns } from './protocol.ts';
 

@@ -1,5 +1,5 @@
 import type { Msg, NatsConnection, Subscription } from '@nats-io/nats-core';
-import { ACK_PREFIX, readAckSubject } from '#domain/consumer/ack-subject.ts';
+import { ACK_PREFIX, readAckSubject } from '#basics/nats/ack-subject.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { LineLedger } from '../../model/ledger/line-ledger.ts';
 import { idOf } from './identify.ts';

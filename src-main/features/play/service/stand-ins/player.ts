@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import type { JetStreamApi } from '#broker/jetstream/api.ts';
-import { connectWithRetry } from '#broker/load/index.ts';
-import { waitUntil } from '#broker/wait/index.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { JetStreamApi } from '#broker/cluster/jetstream/api.ts';
+import { connectWithRetry } from '#broker/cluster/load/index.ts';
 import type { Rename } from '../../model/edit-plan.ts';
 import { findUnplayed } from '../../model/ledger/find-unplayed.ts';
 import { Ledger } from '../../model/ledger/ledger.ts';

@@ -1,4 +1,4 @@
-import type { Login } from '#broker/login/index.ts';
+import type { Login } from '#broker/cluster/login/index.ts';
 import type { Rename } from '../../model/edit-plan.ts';
 import type { FanOut } from '../../model/fan-out.ts';
 import type { PlayPlan } from '../../model/plan.ts';

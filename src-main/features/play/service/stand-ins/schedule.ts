@@ -1,5 +1,5 @@
-import { Pacer } from '#broker/load/index.ts';
-import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatCount, formatCountOf, formatFew } from '#basics/text/count.ts';
+import { Pacer } from '#broker/cluster/load/index.ts';
 import { placeholdersByName } from '#features/design/model/placeholder.ts';
 import type { FanOut } from '../../model/fan-out.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';

@@ -1,5 +1,5 @@
 import { headers as createHeaders, type Msg, type NatsConnection } from '@nats-io/nats-core';
-import { AckGaps, Outbox, readAnswer, type Ended } from '#broker/load/index.ts';
+import { AckGaps, Outbox, readAnswer, type Ended } from '#broker/cluster/load/index.ts';
 import type { Stop } from '#features/canvas/model/message-routes.ts';
 import type { PublishError } from '../../model/explain-loss.ts';
 import type { Counter } from '../../model/ledger/flow-meter.ts';

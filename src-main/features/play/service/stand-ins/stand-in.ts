@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NatsConnection } from '@nats-io/nats-core';
-import { waitUntil } from '#broker/wait/index.ts';
-import { STAND_IN_NAME } from '#domain/access/play-account.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
+import { STAND_IN_NAME } from '#broker/cluster/access/model/play-account.ts';
 import { Counter } from '../../model/ledger/flow-meter.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { LineLedger } from '../../model/ledger/line-ledger.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { ConsumerInfo, StreamInfo } from '@nats-io/jetstream';
 import { MsgHdrsImpl } from '@nats-io/nats-core';
-import type { JetStreamApi } from '#broker/jetstream/api.ts';
-import { pollUntil } from '#broker/wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import type { JetStreamApi } from '#broker/cluster/jetstream/api.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';
 import type { StreamLedger, StreamReading } from '../../model/ledger/stream-ledger.ts';
 import { isLimit } from '../../model/plan.ts';

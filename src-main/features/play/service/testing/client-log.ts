@@ -1,6 +1,6 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import { MsgImpl, ProtocolHandler, type Msg } from '@nats-io/nats-core/internal';
-import { STAND_IN_NAME } from '#domain/access/play-account.ts';
+import { STAND_IN_NAME } from '#broker/cluster/access/model/play-account.ts';
 
 /** The environment variable with the path of the log. */
 export const CLIENT_LOG = 'JETLAB_TEST_CLIENT_LOG';

@@ -1,7 +1,7 @@
 import { jetstreamManager, type JetStreamManager } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/nats-core';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import { until } from '#broker/testing/index.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
 import { readClientLog, seenOf, type Seen } from './client-log.ts';
 
 export type Figures = Record<'sent' | 'stored' | 'handled' | 'waiting' | 'lost' | 'twice', number | null>;

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
-import { SerialQueue } from '#broker/cluster/serial-queue.ts';
-import { replaceFile } from '#broker/files/index.ts';
-import { parseJson } from '#broker/link/index.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { SerialQueue } from '#broker/cluster/lab/serial-queue.ts';
+import { parseJson } from '#broker/cluster/link/index.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';

@@ -1,4 +1,4 @@
-import { ProcessGroup } from '#broker/process/index.ts';
+import { ProcessGroup } from '#basics/node/process/index.ts';
 import type { ProgramSpec, StartedProcess } from '../../model/runner.ts';
 import { tellingLines } from '../../model/telling-lines.ts';
 import type { Output } from './output.ts';

@@ -1,7 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import type { Driver } from '#broker/call/testing/drivers.ts';
+import type { Driver } from '#broker/observe/call/testing/drivers.ts';
 import { until } from '#broker/testing/index.ts';
 import type { TestCore } from '#core/testing/test-core.ts';
 import { reachableUrl } from '#features/cluster/model/client-urls.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseYamlValue } from '#domain/yaml/parse-yaml.ts';
+import { parseYamlValue } from '#basics/yaml/parse-yaml.ts';
 
 const Words = z.union([z.string(), z.array(z.coerce.string())]).nullish();
 

@@ -1,4 +1,4 @@
-import { LOCALHOST } from '#domain/lab/listeners.ts';
+import { LOCALHOST } from '#broker/cluster/link/model/listeners.ts';
 
 /** A user imported from a Compose file or a server configuration, in the form of `logins.users` in jetlab.yaml. */
 export interface TakenUser {

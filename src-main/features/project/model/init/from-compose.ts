@@ -1,4 +1,4 @@
-import { SERVER_LINES } from '#domain/lab/server-version.ts';
+import { SERVER_LINES } from '#broker/cluster/server/model/server-version.ts';
 import { flagsOf, publishedPort, servicesOf, type ComposeTexts, type Service } from './compose-services.ts';
 import { firstPort, type TakenSetUp } from './first-project.ts';
 import type { ServerSetUp } from './from-server-conf.ts';

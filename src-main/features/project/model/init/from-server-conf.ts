@@ -1,7 +1,7 @@
-import { Listeners } from '#domain/lab/listeners.ts';
-import { LimitsInFile } from '#domain/limits/written-limits.ts';
-import { parseConf, resolved, type ConfBlock, type ConfNode } from '#domain/server-config/parse-conf.ts';
-import { fileError } from '#domain/text/file-errors.ts';
+import { parseConf, resolved, type ConfBlock, type ConfNode } from '#basics/nats/server-config/parse-conf.ts';
+import { fileError } from '#basics/text/file-errors.ts';
+import { LimitsInFile } from '#broker/cluster/limits/model/written-limits.ts';
+import { Listeners } from '#broker/cluster/link/model/listeners.ts';
 import type { TakenSetUp, TakenUser } from './first-project.ts';
 
 /** The options that are imported unchanged: they mean the same for every node, and name no file, port or secret. */

@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { lacksEndpoints } from '#domain/text/unreported.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { lacksEndpoints } from '#basics/text/unreported.ts';
 import {
   endpointKey,
   sumByKey,

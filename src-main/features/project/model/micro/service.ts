@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { lacksEndpoints } from '#domain/text/unreported.ts';
+import { lacksEndpoints } from '#basics/text/unreported.ts';
 
 const Endpoint = z.object({
   name: z.string(),

@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { TemplateSources } from '#features/message/model/message-template.ts';
 import { differences } from '../request/differences.ts';
 import { ANY, Filler } from '../request/fill-in.ts';

@@ -1,4 +1,4 @@
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import { differences } from '../request/differences.ts';
 import { ANY } from '../request/fill-in.ts';
 import type { MockAnswer } from './mock-file.ts';

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 
 /** Every answer of a mock has this header, with the name of the mock. */

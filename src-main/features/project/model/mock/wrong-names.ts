@@ -1,4 +1,4 @@
-import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
+import { checkSubject, describeSubjectProblem } from '#basics/subject/subject.ts';
 import { fieldsAsDigits } from '#features/message/model/message-template.ts';
 import { HEADER_NAME } from '#features/message/model/publish-draft.ts';
 import type { MockFile } from './mock-file.ts';

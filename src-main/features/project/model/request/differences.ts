@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { ANY } from './fill-in.ts';
 import { hasParts, isSame, jsonOr, type Json } from './json-value.ts';
 import { judged, type RequestCheck } from './outcome.ts';

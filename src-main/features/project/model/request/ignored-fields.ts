@@ -1,4 +1,4 @@
-import { hintAt } from '#domain/text/nearest-name.ts';
+import { hintAt } from '#basics/text/nearest-name.ts';
 import { hasParts, textOf, type Json } from './json-value.ts';
 
 type Path = readonly PropertyKey[];

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
+import { isExactNumber, parseExactJson } from '#basics/text/exact-json.ts';
 
 /**
  * A JSON value. A number that a double cannot hold exactly is represented by an object, for which `isExactNumber` is

@@ -1,4 +1,4 @@
-import { junitReport, type JunitCase } from '#domain/text/junit.ts';
+import { junitReport, type JunitCase } from '#basics/text/junit.ts';
 import { whoAnswered } from '../mock/who-answered.ts';
 import { caveatLines, failures, uncheckedLines, type RequestOutcome, type StepOutcome } from './outcome.ts';
 

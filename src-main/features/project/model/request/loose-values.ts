@@ -1,4 +1,4 @@
-import { hasWildcard } from '#domain/subject/subject.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
 import { hasAny, type Filler } from './fill-in.ts';
 import { hasParts, partAt, textOf, type Json } from './json-value.ts';
 import { unchecked } from './outcome.ts';

@@ -1,4 +1,4 @@
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import { hasSection, type Section, type Unknown } from './ignored-fields.ts';
 import { hasParts, type Json } from './json-value.ts';
 

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { found, notChecked, ruledOut, type CheckResult } from '#domain/check-result.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { found, notChecked, ruledOut, type CheckResult } from '#basics/check/check-result.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import { PublishResult } from '#features/message/model/publish.ts';
 import { whoAnswered } from '../mock/who-answered.ts';
 

@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { RequestOutcome } from './outcome.ts';
 import type { RequestFile } from './request-file.ts';
 

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { parseDuration, toMillis } from '#domain/text/duration.ts';
+import { parseDuration, toMillis } from '#basics/text/duration.ts';
 
 /** A duration with its unit, such as `500ms`. It is parsed to milliseconds. */
 export const WrittenDuration = z

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { LabState } from '#features/lab-state/model/lab-state.ts';
 import { CaseArrival } from '../../model/case.ts';
 

@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { CoreServices } from '#core/feature.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { CaseArrival } from '../../model/case.ts';
 import { ARRIVING, readArrival, writeArrival, type KeptArrival } from './arrival-file.ts';
 import { PARTS } from './case-file.ts';

@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import type { Span, Trace } from '#domain/trace/trace.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { Span, Trace } from '#broker/observe/trace/model/trace.ts';
 import type { Mask } from '#features/connection/service/copy/mask.ts';
 import type { Host } from '#features/contracts.ts';
 import type { CaseContents, CaseWish } from '../../model/case.ts';

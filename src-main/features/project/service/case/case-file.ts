@@ -1,11 +1,11 @@
 import { createReadStream, readFileSync, statSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { unzipSync, Zip, ZipDeflate } from 'fflate';
-import { commandError } from '#domain/command-errors.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { fileError } from '#domain/text/file-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import { SAVED_TRACES } from '#features/trace/service/saved-traces.ts';
 import { NewFile } from '#platform/workspace/files/new-file.ts';
 import { CaseAbout } from '../../model/case.ts';

@@ -5,12 +5,12 @@ import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { userLogin } from '#broker/config/index.ts';
-import { clientOptions } from '#broker/login/index.ts';
+import { Access } from '#broker/cluster/access/model/access.ts';
+import { LabAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { userLogin } from '#broker/cluster/config/index.ts';
+import { clientOptions } from '#broker/cluster/login/index.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { Access } from '#domain/access/access.ts';
-import { LabAccess } from '#domain/access/lab-access.ts';
 import { readReplay } from '#features/recording/service/replay-file.ts';
 
 const WISH = { masks: [], withData: true, withRecording: true, traces: [] };

@@ -1,6 +1,6 @@
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { CoreServices } from '#core/feature.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
 import { maskOf, type Mask } from '#features/connection/service/copy/mask.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { LabStores } from '#features/lab-state/service/lab-stores.ts';

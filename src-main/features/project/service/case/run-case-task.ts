@@ -1,4 +1,4 @@
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { runInThread } from '#platform/worker-thread.ts';
 import type { CaseAbout } from '../../model/case.ts';
 

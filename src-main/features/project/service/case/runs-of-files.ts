@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { folderOf } from '../project-folders.ts';
 import { readRequestText, versionOf } from '../request/request-files.ts';
 import { RequestHistory, type KeptRuns } from '../request/request-history.ts';

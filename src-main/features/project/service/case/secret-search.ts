@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { readdir, readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import type { LabAccess } from '#domain/access/lab-access.ts';
-import { encodingOf } from '#domain/text/file-text.ts';
+import { encodingOf } from '#basics/text/file-text.ts';
+import type { LabAccess } from '#broker/cluster/access/model/lab-access.ts';
 import type { Mask } from '#features/connection/service/copy/mask.ts';
 import { SECRET_NAME } from '#features/message/model/secret-name.ts';
 import type { SecretValue } from '#features/message/service/secret-values.ts';

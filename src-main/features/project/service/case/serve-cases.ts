@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { withoutLogins } from '#broker/config/index.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
+import { withoutLogins } from '#broker/cluster/config/index.ts';
 import type { CoreServices } from '#core/feature.ts';
-import { JetlabError } from '#domain/errors.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { serve, type Caller, type Served } from '#platform/rpc/serve.ts';
 import { downloadsFolder } from '#platform/workspace/files/downloads-folder.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { LabAccess } from '#domain/access/lab-access.ts';
+import { LabAccess } from '#broker/cluster/access/model/lab-access.ts';
 import { PARTS } from './case-file.ts';
 
 /** The file of a case's saved state that has the logins of the lab. */

@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statfsSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { z } from 'zod';
-import { withNewLogins } from '#broker/config/index.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { fileError } from '#domain/text/file-errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { fileError } from '#basics/text/file-errors.ts';
+import { withNewLogins } from '#broker/cluster/config/index.ts';
 import { LabState } from '#features/lab-state/model/lab-state.ts';
 import { SavedTraces } from '#features/trace/service/saved-traces.ts';
 import { RESERVED_BYTES } from '#platform/workspace/disk-space.ts';

@@ -1,5 +1,5 @@
 import { parentPort, workerData } from 'node:worker_threads';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { readCase } from './case-file.ts';
 import type { CaseOutcome, CaseResults, CaseTask } from './run-case-task.ts';
 import { unpackCase } from './unpack-case.ts';

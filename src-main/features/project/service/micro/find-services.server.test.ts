@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { Svcm } from '@nats-io/services';
 import { expect, test } from 'vitest';
+import { unreportedOf } from '#basics/text/unreported.ts';
 import { ConfiguredServer } from '#broker/testing/index.ts';
-import { unreportedOf } from '#domain/text/unreported.ts';
 import { changesOf, workOf } from '../../model/micro/between-polls.ts';
 import { serviceSamples } from '../../model/micro/service-samples.ts';
 import { totalsOf } from '../../model/micro/service.ts';

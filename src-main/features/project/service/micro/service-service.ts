@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { NatsConnection } from '@nats-io/transport-node';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import type { SchemaVerdict } from '#features/message/model/payload-schema.ts';
 import { schemaFields } from '#features/message/service/payload/schema/schema-fields.ts';

@@ -1,10 +1,10 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { PermissionViolationError, type NatsConnection } from '@nats-io/transport-node';
-import { isJetlabError } from '#domain/errors.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { fileError } from '#domain/text/file-errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { nodeOfConnection, openTaskConnection } from '#features/target/service/task-connection.ts';
 import { awaitRoutes } from '#platform/nats/await-routes.ts';

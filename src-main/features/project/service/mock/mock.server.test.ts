@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { Svcm } from '@nats-io/services';
 import { headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
-import { between } from '#broker/fault/testing/fault-cluster.ts';
+import { between } from '#broker/cluster/fault/testing/fault-cluster.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';

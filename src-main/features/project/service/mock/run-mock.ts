@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 import { setTimeout as delay } from 'node:timers/promises';
 import { Svcm } from '@nats-io/services';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
-import { commandError } from '#domain/command-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
 import { headersOf } from '#features/message/service/publish/outgoing.ts';
 import { watchDenials, type Denials } from '#features/message/service/publish/watch-denials.ts';
 import { TurnQueue } from '#platform/rpc/turns.ts';

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { FolderGuard, isBelow, realPathOf } from '#platform/workspace/files/folder-guard.ts';
 import { nameIn } from '../request/request-files.ts';
 

@@ -2,10 +2,10 @@ import { jetstream, jetstreamManager, type ConsumerConfig, type StreamConfig } f
 import { Kvm } from '@nats-io/kv';
 import { headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
+import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { Host } from '#features/contracts.ts';
 import { describeCheck } from '../../model/request/outcome.ts';
 import { Expectation } from '../../model/request/request-file.ts';

@@ -1,7 +1,7 @@
 import { isUtf8, type Buffer } from 'node:buffer';
 import { resolve } from 'node:path';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import { PAYLOAD_FILE } from '#features/message/model/payload-limit.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
 import type { Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';

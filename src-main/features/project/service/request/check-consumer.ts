@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isJetlabError } from '#domain/errors.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { Host } from '#features/contracts.ts';
 import { countGets, type Bounds } from '../../model/request/count-gets.ts';

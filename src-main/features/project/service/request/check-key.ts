@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
 import { compareBody } from '../../model/request/differences.ts';

@@ -1,5 +1,5 @@
-import { formatCountOf } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { describeAckAsReply, UNCONFIRMED_ACK } from '#features/message/model/ack-remark.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { NO_REPLY } from '#features/message/service/publish/publish-one.ts';

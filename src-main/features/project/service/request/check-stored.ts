@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Host } from '#features/contracts.ts';
 import type { WholeMessage } from '#features/message/model/message.ts';
 import { compareBody, headerDifferences } from '../../model/request/differences.ts';

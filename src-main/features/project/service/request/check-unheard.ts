@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { cannotCheck, unchecked, type RequestCheck } from '../../model/request/outcome.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { SecretValue } from '#features/message/service/secret-values.ts';
 import { SecretMask } from './mask-secrets.ts';
 import { projectSecrets, type FieldValues } from './project-secrets.ts';

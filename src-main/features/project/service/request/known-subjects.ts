@@ -1,4 +1,4 @@
-import { completeSubject } from '#domain/subject/complete.ts';
+import { completeSubject } from '#basics/subject/complete.ts';
 import type { Host } from '#features/contracts.ts';
 import type { SchemaRegistry } from '#features/message/service/payload/schema/schema-registry.ts';
 import { callOther } from '../call-other.ts';

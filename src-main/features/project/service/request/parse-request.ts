@@ -1,5 +1,5 @@
 import { basename, extname } from 'node:path';
-import { fileError } from '#domain/text/file-errors.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import { isBase64 } from '#features/message/service/payload/is-base64.ts';
 import {
   readYamlFile,

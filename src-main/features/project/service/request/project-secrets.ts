@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { fieldNamesIn } from '../../model/request/secret-fields.ts';
 import { folderOf, projectOf } from '../project-folders.ts';
 import { readRequestText, yamlFilesIn } from './request-files.ts';

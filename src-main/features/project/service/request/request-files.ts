@@ -1,9 +1,9 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, type Dirent } from 'node:fs';
 import { extname, join, relative, resolve, sep } from 'node:path';
-import { formatBytes } from '#domain/text/bytes.ts';
-import { formatCount } from '#domain/text/count.ts';
-import { fileError } from '#domain/text/file-errors.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import { PAYLOAD_FILE } from '#features/message/model/payload-limit.ts';
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
 import { projectError } from '../../model/errors.ts';

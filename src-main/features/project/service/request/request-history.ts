@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { RequestOutcome, type StepOutcome } from '../../model/request/outcome.ts';
 import { versionOf } from './request-files.ts';
 

@@ -1,6 +1,6 @@
 import { Buffer } from 'node:buffer';
-import { isJetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { Host } from '#features/contracts.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import type { TemplateSources } from '#features/message/model/message-template.ts';

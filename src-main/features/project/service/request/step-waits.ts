@@ -1,4 +1,4 @@
-import { pollUntil } from '#broker/wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 
 const POLL_MS = 50;
 /** How long an expectation must keep holding once it is met, if its result could still change. */

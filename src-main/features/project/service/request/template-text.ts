@@ -1,4 +1,4 @@
-import { stringify } from '#domain/yaml/syntax-tree.ts';
+import { stringify } from '#basics/yaml/syntax-tree.ts';
 import { NO_OPTIONS } from '#features/message/model/empty-draft.ts';
 import type { PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { SavedTemplate } from '#features/message/model/publish.ts';

@@ -1,4 +1,4 @@
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import type { JsonSchemas, TokenForm } from '#features/message/model/payload-schema.ts';
 import { partOf, referred, type Part } from '#features/message/service/payload/schema/schema-parts.ts';
 

@@ -1,9 +1,9 @@
 import { existsSync, readFileSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { fileText } from '#domain/text/file-text.ts';
-import { parseYaml } from '#domain/yaml/parse-yaml.ts';
-import { isMap, isPair, isScalar, isSeq, visit } from '#domain/yaml/syntax-tree.ts';
+import { fileText } from '#basics/text/file-text.ts';
+import { parseYaml } from '#basics/yaml/parse-yaml.ts';
+import { isMap, isPair, isScalar, isSeq, visit } from '#basics/yaml/syntax-tree.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
 import type { ProtobufShapes } from '#features/message/service/payload/formats/protobuf.ts';
 import { readProto } from '#features/message/service/payload/schema-files.ts';

@@ -1,6 +1,6 @@
-import { pollUntil } from '#broker/wait/index.ts';
-import { requireLimits } from '#domain/limits/limit-text.ts';
-import { DESIGN_FILE } from '#domain/text/file-limit.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import { DESIGN_FILE } from '#basics/text/file-limit.ts';
+import { requireLimits } from '#broker/cluster/limits/model/limit-text.ts';
 import {
   idOf,
   streamOf,

@@ -1,6 +1,6 @@
-import { retry } from '#broker/wait/index.ts';
-import { nodesOf } from '#domain/lab/lab-shape.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { retry } from '#basics/node/wait/index.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { nodesOf } from '#broker/cluster/lab/model/lab-shape.ts';
 import { bucketChanges, updatedStream } from '#features/bucket/model/bucket-changes.ts';
 import type { BucketDraft, BucketKind } from '#features/bucket/model/bucket-kind.ts';
 import { idOf } from '#features/config/model/asset-change.ts';

@@ -1,5 +1,5 @@
-import { Access } from '#domain/access/access.ts';
-import { formatCallout } from '#domain/access/callout.ts';
+import { Access } from '#broker/cluster/access/model/access.ts';
+import { formatCallout } from '#broker/cluster/access/model/callout.ts';
 import { valueOfOther } from '../call-other.ts';
 import type { SetUpContext } from './context.ts';
 import { restartLoss } from './restart-loss.ts';

@@ -1,5 +1,5 @@
-import type { LabShape } from '#domain/lab/lab-shape.ts';
-import type { Listeners } from '#domain/lab/listeners.ts';
+import type { LabShape } from '#broker/cluster/lab/model/lab-shape.ts';
+import type { Listeners } from '#broker/cluster/link/model/listeners.ts';
 import type { Host } from '#features/contracts.ts';
 import type { SetUpAccess } from '../outside/set-up-access.ts';
 import type { Project } from '../read-project.ts';

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { join } from 'node:path';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Host } from '#features/contracts.ts';
 import { jobOver } from '#features/kv/contract/job-over.ts';
 import { uploadText } from '#features/kv/contract/upload.ts';

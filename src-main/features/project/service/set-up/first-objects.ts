@@ -1,8 +1,8 @@
 import { createHash } from 'node:crypto';
 import { createReadStream, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { isJetlabError } from '#domain/errors.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Host } from '#features/contracts.ts';
 import { regularFileSize } from '../read-file.ts';
 import { entriesIn, nameIn } from '../request/request-files.ts';

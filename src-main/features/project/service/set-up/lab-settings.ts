@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { DEFAULT_SIZE, formatShape, isChanged } from '#domain/lab/lab-shape.ts';
-import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
+import { DEFAULT_SIZE, formatShape, isChanged } from '#broker/cluster/lab/model/lab-shape.ts';
+import { DEFAULT_VERSIONS } from '#broker/cluster/server/model/server-version.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
 import { readText } from '../read-file.ts';
 import type { SetUpContext } from './context.ts';

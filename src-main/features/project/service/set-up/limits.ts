@@ -1,5 +1,5 @@
-import { requireLimits, setLimits, writeLimit } from '#domain/limits/limit-text.ts';
-import type { LabLimits, Limits } from '#domain/limits/limits.ts';
+import { requireLimits, setLimits, writeLimit } from '#broker/cluster/limits/model/limit-text.ts';
+import type { LabLimits, Limits } from '#broker/cluster/limits/model/limits.ts';
 import { changedLimits, restartsFor, tightenedLimits } from '#features/limits/model/change.ts';
 import { valueOfOther } from '../call-other.ts';
 import type { SetUpContext } from './context.ts';

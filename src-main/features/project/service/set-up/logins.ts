@@ -1,4 +1,4 @@
-import type { Access } from '#domain/access/access.ts';
+import type { Access } from '#broker/cluster/access/model/access.ts';
 import { stopsForLogins } from '#features/access/model/stops.ts';
 import { idOf } from '#features/config/model/asset-change.ts';
 import { isSameValue } from '#features/config/model/config-diff.ts';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { Declared, mergeDeclared, type SyncPlan } from '#features/config/model/asset-change.ts';
 
 const Stored = z.object({

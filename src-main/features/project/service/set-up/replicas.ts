@@ -1,4 +1,4 @@
-import { pollUntil } from '#broker/wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import { projectError } from '../../model/errors.ts';
 import { LEADERS_WAIT, type SetUpContext } from './context.ts';
 import { projectStreams } from './project-streams.ts';

@@ -1,7 +1,7 @@
-import { SerialQueue } from '#broker/cluster/serial-queue.ts';
+import { SerialQueue } from '#broker/cluster/lab/serial-queue.ts';
+import { NO_LISTENERS } from '#broker/cluster/link/model/listeners.ts';
+import { DEFAULT_VERSIONS } from '#broker/cluster/server/model/server-version.ts';
 import type { CoreServices } from '#core/feature.ts';
-import { NO_LISTENERS } from '#domain/lab/listeners.ts';
-import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import { INTERRUPTED_SYNC } from '#features/config/model/asset-change.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
 import { serve, type Caller, type Served } from '#platform/rpc/serve.ts';

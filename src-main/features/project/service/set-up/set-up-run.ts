@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { projectError } from '../../model/errors.ts';
 import { recreateSteps } from '../../model/recreate-steps.ts';
 import { describeChange, sourceOf, titleOf, type ProjectChange, type SetUp } from '../../model/set-up.ts';

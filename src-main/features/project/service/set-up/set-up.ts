@@ -1,4 +1,4 @@
-import { fileError } from '#domain/text/file-errors.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import { ListenerName } from '#features/listener/model/state.ts';
 import { setUpAssets } from './assets.ts';
 import { removeBuckets, wantedBuckets } from './buckets.ts';

@@ -1,11 +1,11 @@
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 /**
  * The entry point of the process that sets up a project for `startCluster`. The messages that it exchanges with its
  * parent are defined in `broker/embed/project-protocol.ts`.
  */
 import type { FromSetUp, ToSetUp } from '#broker/embed/project-protocol.ts';
-import type { AccountExtras } from '#domain/access/lab-access.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
 import { hostEntries } from '#platform/workspace/entries.ts';
 import { setUpTestCluster } from './set-up-test-cluster.ts';
 import { projectIn, settingsOf } from './settings.ts';

@@ -1,8 +1,8 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { NO_LISTENERS } from '#broker/cluster/link/model/listeners.ts';
 import type { FromSetUp, ProjectSettings } from '#broker/embed/project-protocol.ts';
-import { NO_LISTENERS } from '#domain/lab/listeners.ts';
 import { NEW_CONNECTION } from '#features/connection/model/own-connection.ts';
 import { ConnectionRegistry } from '#features/connection/service/connection-registry.ts';
 import { openConnection } from '#features/connection/service/open-connection.ts';

@@ -1,11 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { namedHosts } from '#broker/config/loopback.ts';
+import { keptAccess, OPEN_ACCESS, shownAccess } from '#broker/cluster/access/model/lab-access.ts';
+import { namedHosts } from '#broker/cluster/config/loopback.ts';
+import { DEFAULT_SIZE, LabSize } from '#broker/cluster/lab/model/lab-shape.ts';
+import { NO_LIMITS, requireLimits } from '#broker/cluster/limits/model/limit-text.ts';
 import type { ProjectSettings } from '#broker/embed/project-protocol.ts';
-import { keptAccess, OPEN_ACCESS, shownAccess } from '#domain/access/lab-access.ts';
-import { DEFAULT_SIZE, LabSize } from '#domain/lab/lab-shape.ts';
-import { NO_LIMITS, requireLimits } from '#domain/limits/limit-text.ts';
 import { checkAccess } from '#features/access/model/check-access.ts';
 import { withValues } from '#features/limits/model/change.ts';
 import { isLoopback } from '#features/monitor/model/listeners.ts';

@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { LabPhase, LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { LogLine } from '#broker/cluster/lab/model/node.ts';
+import { sampleLab } from '#broker/cluster/lab/model/testing/samples.ts';
 import { until } from '#broker/testing/index.ts';
-import type { LabPhase, LabSnapshot } from '#domain/lab/lab.ts';
-import type { LogLine } from '#domain/lab/node.ts';
-import { sampleLab } from '#domain/lab/testing/samples.ts';
 import type { Contract, Host, OutputOf } from '#features/contracts.ts';
 import type { RecordedTopic } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';

@@ -1,5 +1,5 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { everyInsteadOfNone } from '#features/config/model/consumer/defaults.ts';
 import { compareWithLive, withFittingWindow, type Difference } from '#features/design/model/compare/compare.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';

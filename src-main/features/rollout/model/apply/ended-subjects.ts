@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { Difference } from '#features/design/model/compare/compare.ts';
 import { streamSubjects, type Design } from '#features/design/model/document.ts';
 

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { ConnectionId } from '#domain/connection/connection.ts';
-import { ErrorValue } from '#domain/error-value.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { ConnectionId } from '#basics/nats/connection.ts';
 import { isSameValue } from '#features/config/model/config-diff.ts';
 import { withConsumerDefaults } from '#features/config/model/consumer/index.ts';
 import { withStreamDefaults } from '#features/config/model/stream/index.ts';

@@ -1,9 +1,9 @@
-import type { PlannedMapping } from '#domain/access/roles.ts';
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
-import { mappingShares } from '#domain/subject/transform/mapping.ts';
-import { applyTransform, parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
-import { formatPercent } from '#domain/text/count.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { hasWildcard, subjectsCollide } from '#basics/subject/subject.ts';
+import { mappingShares } from '#basics/subject/transform/mapping.ts';
+import { applyTransform, parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
+import { formatPercent } from '#basics/text/count.ts';
+import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import { streamSubjects, type PlannedStream } from '#features/design/model/document.ts';
 import type { MappedAway } from '../reports.ts';
 

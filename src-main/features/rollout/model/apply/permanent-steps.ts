@@ -1,4 +1,4 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { permanentChanges, type PermanentChange } from '#features/config/model/stream/permanent-changes.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { DesignStep } from '../reports.ts';

@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { compareWithLive } from '#features/design/model/compare/compare.ts';
 import { withoutServerFields, type LiveAssets } from '#features/design/model/compare/live.ts';
 import {

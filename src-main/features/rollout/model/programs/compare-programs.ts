@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import { consumerFilters, type Design } from '#features/design/model/document.ts';
 import { consumerPath } from '#features/design/model/system/consumer-readers.ts';
 import type { System } from '#features/design/model/system/system.ts';

@@ -1,4 +1,4 @@
-import type { SeenInput, SeenProgram } from '#domain/call/flows.ts';
+import type { SeenInput, SeenProgram } from '#broker/observe/flow/model/flows.ts';
 import { emptyDesign, type Design, type PlannedService } from '#features/design/model/document.ts';
 import { withPatch } from '#features/design/model/edit/items.ts';
 import { withService } from '#features/design/model/edit/service-uses.ts';

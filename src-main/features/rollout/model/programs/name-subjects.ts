@@ -1,4 +1,4 @@
-import type { SeenPattern } from '#domain/call/flows.ts';
+import type { SeenPattern } from '#broker/observe/flow/model/flows.ts';
 import type { Design, Placeholder, PlannedSubject } from '#features/design/model/document.ts';
 import { freeName } from '#features/design/model/gesture/new-items.ts';
 import { placeholderAccepts } from '#features/design/model/placeholder.ts';

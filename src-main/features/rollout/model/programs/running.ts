@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { PlannedMapping } from '#domain/access/roles.ts';
-import { ProgramFlows } from '#domain/call/flows.ts';
+import { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
+import { ProgramFlows } from '#broker/observe/flow/model/flows.ts';
 import { PlannedConsumer, PlannedStream } from '#features/design/model/document.ts';
 
 /** The programs on the lab, from the call log, with the streams and consumers that the servers have. */

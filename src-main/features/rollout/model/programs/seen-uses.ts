@@ -1,5 +1,5 @@
-import type { SeenInput, SeenOutput, SeenProgram } from '#domain/call/flows.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import type { SeenInput, SeenOutput, SeenProgram } from '#broker/observe/flow/model/flows.ts';
 import { consumerName, type Design } from '#features/design/model/document.ts';
 import { consumerNameFor } from '#features/design/model/gesture/new-items.ts';
 import { consumerPath, readersOf } from '#features/design/model/system/consumer-readers.ts';

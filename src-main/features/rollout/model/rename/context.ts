@@ -1,6 +1,6 @@
-import { type PlannedMapping } from '#domain/access/roles.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { type PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import { streamSubjects, type PlannedStream } from '#features/design/model/document.ts';
 import { destinationOf, type Renaming } from './renaming.ts';

@@ -1,5 +1,5 @@
-import { type PermissionList, type PlannedMapping } from '#domain/access/roles.ts';
-import { isSubset } from '#domain/subject/subject.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { type PermissionList, type PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import {
   consumerFilters,

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { RenamePhase } from './phases.ts';
 import type { Renaming } from './renaming.ts';
 

@@ -1,5 +1,5 @@
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
 import { streamSubjects, type PlannedStream } from '#features/design/model/document.ts';
 import { isOwnMapping, namingOld, ownStreams, type RenameContext } from './context.ts';
 import { isRelay } from './relay.ts';

@@ -1,6 +1,6 @@
-import { type PermissionList, type PlannedRole } from '#domain/access/roles.ts';
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { isSubset } from '#domain/subject/subject.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
+import { isSubset } from '#basics/subject/subject.ts';
+import { type PermissionList, type PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import {
   consumerFilters,

@@ -1,4 +1,4 @@
-import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import { streamSubjects, type PlannedStream } from '#features/design/model/document.ts';
 import type { ApplyStep } from '../apply/apply-plan.ts';
 import { ownStreams, type RenameContext } from './context.ts';

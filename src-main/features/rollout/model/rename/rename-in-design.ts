@@ -1,4 +1,4 @@
-import { isSubset } from '#domain/subject/subject.ts';
+import { isSubset } from '#basics/subject/subject.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { applyChange, changeBetween, type Change } from '#features/design/model/edit/change.ts';
 import { renameSubjects, type RenamedToken } from '#features/design/model/edit/rename-subjects.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
-import { NodeName } from '#domain/lab/node.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { DesignStep } from '../reports.ts';
 import { RENAME_PHASES } from './phases.ts';
 

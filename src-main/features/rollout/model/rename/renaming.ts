@@ -1,5 +1,5 @@
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { checkSubject, describeSubjectProblem, isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import { checkSubject, describeSubjectProblem, isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 
 /**
  * A rename of subjects, such as `orders.*` to `shop.order.*`. Both names have the same wildcards, in the same order.

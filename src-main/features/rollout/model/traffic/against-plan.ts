@@ -1,4 +1,4 @@
-import { subjectMatches, subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { subscriberName, type Design, type PlannedSubject } from '#features/design/model/document.ts';
 import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { toPattern } from '#features/design/model/tokens.ts';

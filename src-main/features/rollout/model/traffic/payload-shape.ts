@@ -1,4 +1,4 @@
-import { isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
+import { isExactNumber, parseExactJson } from '#basics/text/exact-json.ts';
 
 type JsonType = 'null' | 'boolean' | 'integer' | 'number' | 'string' | 'object' | 'array';
 

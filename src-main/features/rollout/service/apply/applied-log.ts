@@ -1,6 +1,6 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { replaceFile } from '#broker/files/index.ts';
+import { replaceFile } from '#basics/node/files/index.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { Applied, AppliedRecord } from '../../model/applied.ts';
 import { rolloutError } from '../../model/errors.ts';

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import type { AccountExtras } from '#domain/access/lab-access.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 import type { LossLog } from '#features/consumer/service/loss-log.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import { targetError } from '#features/target/model/errors.ts';

@@ -1,4 +1,4 @@
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { describeLosses, reasonOfLoss, type InterestChange } from '#features/consumer/model/retained.ts';
 import { interestLosses } from '#features/consumer/service/interest-losses.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { isSameValue } from '#features/config/model/config-diff.ts';
 import { clause } from '#features/design/model/compare/compare.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';

@@ -1,4 +1,4 @@
-import type { AccountExtras } from '#domain/access/lab-access.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 import type { StreamContent } from '#features/config/model/stream/permanent-changes.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { PlannedConsumer, PlannedStream } from '#features/design/model/document.ts';

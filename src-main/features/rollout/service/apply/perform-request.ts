@@ -1,4 +1,4 @@
-import type { AccountExtras } from '#domain/access/lab-access.ts';
+import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ApplyStep } from '../../model/apply/apply-plan.ts';
 import type { StreamSnapshots } from './kept-assets.ts';

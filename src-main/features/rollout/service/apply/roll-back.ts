@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { streamSubjects, type PlannedStream } from '#features/design/model/document.ts';
 import type { ApplyStep } from '../../model/apply/apply-plan.ts';
 import { rolloutError } from '../../model/errors.ts';

@@ -1,5 +1,5 @@
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
 import { LAB } from '#features/design/model/environment.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import type { DesignReader } from '#features/design/service/design-reader.ts';

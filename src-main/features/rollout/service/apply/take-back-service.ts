@@ -1,6 +1,6 @@
-import { commandError } from '#domain/command-errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';

@@ -1,4 +1,4 @@
-import { isSubset } from '#domain/subject/subject.ts';
+import { isSubset } from '#basics/subject/subject.ts';
 import { subscriberName, type Design } from '#features/design/model/document.ts';
 import { withSubjects } from '#features/design/model/gesture/outcome.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';

@@ -1,4 +1,4 @@
-import { streamFactsIn } from '#domain/trace/facts.ts';
+import { streamFactsIn } from '#broker/observe/trace/model/facts.ts';
 import { growthOf, Recent, type BacklogSample } from '#features/design/model/flow/backlog.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { discover } from '../../model/discover.ts';

@@ -1,7 +1,7 @@
-import type { LoadServer } from '#broker/load/index.ts';
-import type { ConnectionId } from '#domain/connection/connection.ts';
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { ConnectionId } from '#basics/nats/connection.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
+import type { LoadServer } from '#broker/cluster/load/index.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { streamSubjects } from '#features/design/model/document.ts';
 import type { AccountEditor } from '#features/target/service/account-editor.ts';

@@ -1,4 +1,4 @@
-import type { Actor } from '#domain/lab/node.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { rolloutError } from '../../model/errors.ts';
 import { begunRenames } from '../../model/rename/begun.ts';

@@ -1,5 +1,5 @@
 import type { Msg, NatsConnection, Subscription } from '@nats-io/nats-core';
-import { isAckSubject } from '#domain/consumer/ack-subject.ts';
+import { isAckSubject } from '#basics/nats/ack-subject.ts';
 import { isForEverything } from '#features/message/model/passing.ts';
 import { takeUpTo } from '#platform/nats/take-up-to.ts';
 

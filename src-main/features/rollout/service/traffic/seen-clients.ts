@@ -1,4 +1,4 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { isOfRow } from '../../model/traffic/against-plan.ts';
 import { publishersOf, subscribersOf } from '../rename/name-users.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { connect } from '@nats-io/transport-node';
-import { clientOptions } from '#broker/login/index.ts';
+import { clientOptions } from '#broker/cluster/login/index.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
 import type { DesignTraffic } from '#features/design/model/design.ts';
 import { withFlows } from '#features/design/model/flow/with-flows.ts';

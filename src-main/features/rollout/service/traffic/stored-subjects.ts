@@ -1,4 +1,4 @@
-import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { isBucketStream } from '#basics/nats/bucket-stream.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { TargetSession } from '#features/target/service/target.ts';
 import { isRelay } from '../../model/rename/relay.ts';

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { posixWord } from '#domain/text/shell-word.ts';
+import { posixWord } from '#basics/text/shell-word.ts';
 
 /** Every script and line that Jetlab writes has this text. Jetlab replaces and removes no others. */
 export const MARK = 'Written by Jetlab; `jetlab shell uninstall` removes it.';

@@ -1,8 +1,8 @@
 import { accessSync, constants, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, delimiter, dirname, isAbsolute, join, resolve } from 'node:path';
-import { commandError } from '#domain/command-errors.ts';
-import { fileError } from '#domain/text/file-errors.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import type { ShellCommand } from '../../model/shell-command.ts';
 import { commandScripts, MARK } from './command-scripts.ts';
 import { Profiles } from './profiles.ts';

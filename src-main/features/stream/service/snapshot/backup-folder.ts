@@ -1,8 +1,8 @@
 import { open, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { z } from 'zod';
-import { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
+import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatBytes, formatLimitBytes } from '#basics/text/bytes.ts';
 import { streamError } from '../../model/errors.ts';
 
 /** The names of the two files that `nats stream backup` writes. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
+import { consumerGroupId, streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 
 test('a backup waits for a consumer that has no leader', async () => {
   await using lab = await TestCore.ready();

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { streamNames } from '../stream-names.ts';
 

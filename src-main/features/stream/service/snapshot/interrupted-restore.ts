@@ -1,6 +1,6 @@
-import { pollUntil } from '#broker/wait/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { holdings } from '#features/target/service/node-answers.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';

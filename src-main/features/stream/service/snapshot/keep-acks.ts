@@ -1,4 +1,4 @@
-import { matchesFilters } from '#domain/subject/subject.ts';
+import { matchesFilters } from '#basics/subject/subject.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ConsumerDetail } from '../../model/consumer.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { afterAll, afterEach, expect, onTestFinished, test, vi } from 'vitest';
-import { NO_LOGIN } from '#broker/login/index.ts';
+import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { ConfiguredServer, oldServerProgram, until } from '#broker/testing/index.ts';
 import { AccountSession } from '#platform/nats/account-session.ts';

@@ -1,4 +1,4 @@
-import { pollUntil } from '#broker/wait/index.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { listConsumers } from '../consumer-requests.ts';

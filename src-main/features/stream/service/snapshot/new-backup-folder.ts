@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { mkdir, open, rm, rmdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { fileError } from '#domain/text/file-errors.ts';
+import { fileError } from '#basics/text/file-errors.ts';
 import { NewFile, takeName } from '#platform/workspace/files/new-file.ts';
 import type { JournalEntry } from '#platform/workspace/journal.ts';
 import { BACKUP_FILE, DATA_FILE } from './backup-folder.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { tarEntries } from '#domain/bytes/tar.ts';
-import { parseExactJson } from '#domain/text/exact-json.ts';
+import { tarEntries } from '#basics/bytes/tar.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
 import { encodeRecord, hasRecords, readRecords, RECORDS_MAGIC, type ArchiveRecord } from './archive-records.ts';
 import { replaceStart, S2Reader } from './s2-file.ts';
 

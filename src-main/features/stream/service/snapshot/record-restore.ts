@@ -1,5 +1,5 @@
-import type { Actor } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { ActionListener } from '#features/event/service/with-timeline.ts';
 
 /**

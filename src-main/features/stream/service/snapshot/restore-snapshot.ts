@@ -1,10 +1,10 @@
-import { pollUntil } from '#broker/wait/index.ts';
-import { isServerError, translateClientError } from '#domain/client-errors.ts';
-import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { translateServerError } from '#domain/server-errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isServerError, translateClientError } from '#basics/errors/client-errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
+import { translateServerError } from '#basics/errors/server-errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';

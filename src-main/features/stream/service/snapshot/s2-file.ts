@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { rename, rm, writeFile } from 'node:fs/promises';
-import { unpackBlock } from '#domain/bytes/snappy-block.ts';
+import { unpackBlock } from '#basics/bytes/snappy-block.ts';
 
 const IDENTIFIER = Buffer.from('\u00FF\u0006\0\0S2sTwO', 'latin1');
 const COMPRESSED = 0x00;

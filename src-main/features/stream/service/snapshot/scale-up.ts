@@ -1,6 +1,6 @@
-import { pollUntil } from '#broker/wait/index.ts';
-import { compareVersions } from '#domain/config/config-field.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { compareVersions } from '#basics/nats/config-field.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { pollUntil } from '#basics/node/wait/index.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';

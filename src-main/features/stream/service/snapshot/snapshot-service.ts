@@ -1,7 +1,7 @@
-import { commandError } from '#domain/command-errors.ts';
-import type { JetlabError } from '#domain/errors.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { permanentChanges } from '#features/config/model/stream/permanent-changes.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { noListener, type ActionListener } from '#features/event/service/with-timeline.ts';

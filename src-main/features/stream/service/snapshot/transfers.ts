@@ -1,9 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isJetlabError } from '#domain/errors.ts';
-import type { Actor } from '#domain/lab/node.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { ActionListener } from '#features/event/service/with-timeline.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';

@@ -1,5 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { ACK_PREFIX } from '#domain/consumer/ack-subject.ts';
+import { ACK_PREFIX } from '#basics/nats/ack-subject.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { readConsumer, type ConsumerKey } from '../consumer-requests.ts';
 

@@ -1,8 +1,8 @@
 import { randomUUID } from 'node:crypto';
 import { mkdir, readdir, readFile, rm, statfs, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { move } from '#broker/files/index.ts';
-import { formatBytes } from '#domain/text/bytes.ts';
+import { move } from '#basics/node/files/index.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { RESERVED_BYTES } from '#platform/workspace/disk-space.ts';
 import { streamError } from '../../model/errors.ts';

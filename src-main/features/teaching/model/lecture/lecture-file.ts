@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { LabSize } from '#domain/lab/lab-shape.ts';
+import { LabSize } from '#broker/cluster/lab/model/lab-shape.ts';
 import { LessonLoad } from '../lesson/action.ts';
 import { Condition } from '../lesson/condition.ts';
 import {

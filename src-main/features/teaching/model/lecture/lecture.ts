@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
-import { FileProblem } from '#domain/yaml/file-problem.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { FileProblem } from '#basics/yaml/file-problem.ts';
 import { LessonFileName, LessonPrediction, LessonText, LessonValue, LessonWork } from '../lesson/lesson.ts';
 import { NodeStops } from '../lesson/node-stops.ts';
 import { BEATS, REPLAY_SPEEDS } from './lecture-file.ts';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { SiteName } from '#domain/lab/lab-shape.ts';
-import { ServerVersion } from '#domain/lab/server-version.ts';
-import { parseDuration, toMillis } from '#domain/text/duration.ts';
+import { parseDuration, toMillis } from '#basics/text/duration.ts';
+import { SiteName } from '#broker/cluster/lab/model/lab-shape.ts';
+import { ServerVersion } from '#broker/cluster/server/model/server-version.ts';
 import { Condition } from './condition.ts';
 import {
   BoxName,

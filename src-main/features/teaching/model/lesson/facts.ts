@@ -1,10 +1,10 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { LoadStatus } from '#domain/lab/load.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { MemberOperation } from '#domain/member/member-change.ts';
-import type { Program } from '#domain/program/program.ts';
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
+import type { MemberOperation } from '#broker/cluster/member/model/member-change.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
+import type { Program } from '#broker/observe/program/model/program.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import type { RegionCopy } from '#features/fault/model/region-copies.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';

@@ -1,6 +1,6 @@
-import { formatServer } from '#domain/lab/server-version.ts';
-import { SITUATIONS } from '#domain/program/situations.ts';
-import { formatExactLength } from '#domain/text/elapsed.ts';
+import { formatExactLength } from '#basics/text/elapsed.ts';
+import { formatServer } from '#broker/cluster/server/model/server-version.ts';
+import { SITUATIONS } from '#broker/observe/verdict/model/situations.ts';
 import type { LessonAction } from './action.ts';
 import { leavesOf } from './condition.ts';
 import { formatGroup, formatNode, formatReading } from './format-reading.ts';

@@ -1,6 +1,6 @@
-import { UNKNOWN } from '#domain/text/bytes.ts';
-import { formatCount, formatCountOf } from '#domain/text/count.ts';
-import { formatClockMs, formatExactLength } from '#domain/text/elapsed.ts';
+import { UNKNOWN } from '#basics/text/bytes.ts';
+import { formatCount, formatCountOf } from '#basics/text/count.ts';
+import { formatClockMs, formatExactLength } from '#basics/text/elapsed.ts';
 import { READINGS, type Reading, type Unit, type Value } from './reading.ts';
 
 /** Units in singular and plural. */

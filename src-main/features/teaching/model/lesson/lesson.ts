@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { ErrorValue } from '#domain/error-value.ts';
-import { NodeName } from '#domain/lab/node.ts';
-import { FileProblem } from '#domain/yaml/file-problem.ts';
+import { ErrorValue } from '#basics/errors/error-value.ts';
+import { FileProblem } from '#basics/yaml/file-problem.ts';
+import { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { LessonForms } from './forms.ts';
 import { SeesIcon } from './lesson-file.ts';
 import { NodeStops } from './node-stops.ts';

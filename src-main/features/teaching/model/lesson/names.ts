@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isNodeName } from '#domain/lab/node-name.ts';
+import { isNodeName } from '#broker/cluster/lab/model/node-name.ts';
 
 /**
  * The name of a lesson's stream. The names of a lesson's streams and buckets begin with `LAB_`, and its subjects with

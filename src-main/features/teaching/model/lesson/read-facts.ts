@@ -1,7 +1,7 @@
-import type { LoadStatus } from '#domain/lab/load.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import { isOfVersion } from '#domain/lab/server-version.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import type { LoadStatus } from '#broker/cluster/load/model/load.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
+import { isOfVersion } from '#broker/cluster/server/model/server-version.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { Facts, ManualAnswer, ManualDelivery, KeyFacts, ManyPublishes, Outcome } from './facts.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { SiteName } from '#domain/lab/lab-shape.ts';
+import { SiteName } from '#broker/cluster/lab/model/lab-shape.ts';
 import {
   BoxName,
   BoxRef,

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage } from 'node:http';
 import { join } from 'node:path';
 import type { z } from 'zod';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import { closeServer, listenOn } from '#platform/pages/listen.ts';
 import { pageFile } from '#platform/pages/page-file.ts';
 import { securityHeaders } from '#platform/pages/security-headers.ts';

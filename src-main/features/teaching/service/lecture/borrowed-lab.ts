@@ -1,4 +1,4 @@
-import type { LabSize } from '#domain/lab/lab-shape.ts';
+import type { LabSize } from '#broker/cluster/lab/model/lab-shape.ts';
 import type { Host } from '#features/contracts.ts';
 import type { LabState } from '#features/lab-state/model/lab-state.ts';
 import { teachingError } from '../../model/errors.ts';

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Actor } from '#domain/lab/node.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Host } from '#features/contracts.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';

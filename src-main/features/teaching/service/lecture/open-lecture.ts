@@ -1,5 +1,5 @@
-import type { JetlabError } from '#domain/errors.ts';
-import { toErrorData } from '#domain/to-error-data.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';
 import { teachingError } from '../../model/errors.ts';
 import { beatsOf, type Beat, type LectureFile, type Scene } from '../../model/lecture/lecture-file.ts';

@@ -1,4 +1,4 @@
-import type { ErrorValue } from '#domain/error-value.ts';
+import type { ErrorValue } from '#basics/errors/error-value.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { beatsOf, type Beat, type LectureFile, type Scene, type Shows } from '../../model/lecture/lecture-file.ts';
 import type { LectureRun } from '../../model/lecture/lecture.ts';

@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'vitest';
+import { DEFAULT_SIZE, NAMED_SHAPES } from '#broker/cluster/lab/model/lab-shape.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { findFirstPortForAnyShape } from '#broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore } from '#core/testing/test-core.ts';
-import { DEFAULT_SIZE, NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 import { parseLesson } from './file/parse-lesson.ts';
 import { provesItself } from './testing/proves-itself.ts';
 import { TIMES } from './testing/truths.ts';

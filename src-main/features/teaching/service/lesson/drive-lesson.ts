@@ -1,4 +1,4 @@
-import { labError } from '#domain/lab/errors.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { Host, TopicName, ValueOf } from '#features/contracts.ts';
 import { teachingError } from '../../model/errors.ts';
 import type { LessonResultRow, LessonRun, LessonStepView } from '../../model/lesson/lesson.ts';

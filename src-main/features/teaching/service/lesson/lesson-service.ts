@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
-import type { Actor } from '#domain/lab/node.ts';
-import { mapNodeNames } from '#domain/member/map-node-names.ts';
+import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { mapNodeNames } from '#broker/cluster/member/model/map-node-names.ts';
 import type { PlaygroundState } from '#features/consumer/model/playground.ts';
 import type { Host } from '#features/contracts.ts';
 import type { LiveSourceState } from '#features/message/model/live.ts';

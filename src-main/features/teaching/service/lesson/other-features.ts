@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import type { ActionOf } from '../../model/lesson/action.ts';
 import type { Drawing, ExperimentNow, PlayNow } from '../../model/lesson/facts.ts';

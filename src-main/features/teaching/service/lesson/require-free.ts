@@ -1,5 +1,5 @@
-import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { NAMED_SHAPES, sitesOf } from '#broker/cluster/lab/model/lab-shape.ts';
 import type { Host, TopicName, ValueOf } from '#features/contracts.ts';
 import { teachingError } from '../../model/errors.ts';
 import type { LectureFile } from '../../model/lecture/lecture-file.ts';

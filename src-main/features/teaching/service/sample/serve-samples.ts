@@ -1,5 +1,5 @@
 import type { ChildProcess } from 'node:child_process';
-import { forkNode } from '#broker/forked/forked-process.ts';
+import { forkNode } from '#basics/node/forked/forked-process.ts';
 import type { CoreServices } from '#core/feature.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';

@@ -1,5 +1,5 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 
 /** Builds an `Injection` like the one that the fault service reports when it has just begun to kill a node. */
 export function madeKill(node: NodeName, more: Partial<Injection> = {}): Injection {

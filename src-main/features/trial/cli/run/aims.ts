@@ -1,7 +1,7 @@
-import type { WatchedProgram } from '#domain/program/program.ts';
-import type { Situation, SituationAim } from '#domain/program/situations.ts';
-import type { Lease } from '#domain/program/verdict.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
+import type { Situation, SituationAim } from '#broker/observe/verdict/model/situations.ts';
+import type { Lease } from '#broker/observe/verdict/model/verdict.ts';
 import type { LabView } from './lab-view.ts';
 import type { TrialContext } from './plan.ts';
 import { isDriven } from './steady.ts';

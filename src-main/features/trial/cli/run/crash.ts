@@ -1,6 +1,6 @@
-import type { FaultRecipe } from '#domain/lab/fault.ts';
-import { SITUATIONS, type SituationAim } from '#domain/program/situations.ts';
-import { MAX_HITS } from '#domain/program/trip.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
+import { MAX_HITS } from '#broker/cluster/fault/model/trip.ts';
+import { SITUATIONS, type SituationAim } from '#broker/observe/verdict/model/situations.ts';
 import { aimsOf } from './aims.ts';
 import { Faults } from './faults.ts';
 import { startJob } from './get-going.ts';

@@ -1,5 +1,5 @@
-import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
-import { isTrip } from '#domain/program/trip.ts';
+import type { FaultRecipe, Injection } from '#broker/cluster/fault/model/fault.ts';
+import { isTrip } from '#broker/cluster/fault/model/trip.ts';
 import type { LabView } from './lab-view.ts';
 import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 

@@ -1,6 +1,6 @@
-import { KEPT_BYTES } from '#domain/call/call.ts';
-import { commandError } from '#domain/command-errors.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { commandError } from '#basics/errors/command-errors.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { KEPT_BYTES } from '#broker/observe/call/model/call.ts';
 import { parseTemplate, type Template } from '#features/message/model/message-template.ts';
 import { templateOf } from '../../model/feed-template.ts';
 import type { LabView } from './lab-view.ts';

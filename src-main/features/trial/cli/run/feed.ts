@@ -1,5 +1,5 @@
-import type { WatchedProgram } from '#domain/program/program.ts';
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import { FeedPace } from '../../model/feed-pace.ts';
 import { reportsFailure } from '../../model/reply-error.ts';

@@ -1,5 +1,5 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import { consumersOf } from './aims.ts';
 import { Feed, subjectsOf, type Consumers, type FeedPlan } from './feed.ts';
 import { listenersOf } from './listeners.ts';

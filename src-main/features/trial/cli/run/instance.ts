@@ -1,4 +1,4 @@
-import { ProcessGroup } from '#broker/process/index.ts';
+import { ProcessGroup } from '#basics/node/process/index.ts';
 import { placeOfError } from '#features/program/model/telling-lines.ts';
 
 const KEPT_OUTPUT = 4_000;

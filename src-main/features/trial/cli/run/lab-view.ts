@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import type { Injection } from '#broker/cluster/fault/model/fault.ts';
+import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
+import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import { valueOf, type Lab } from '#cli/lab.ts';
-import type { Injection } from '#domain/lab/fault.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
-import type { RaftGroup } from '#domain/lab/raft.ts';
-import type { WatchedProgram } from '#domain/program/program.ts';
 import type { Host } from '#features/contracts.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';

@@ -1,4 +1,4 @@
-import type { WatchedProgram } from '#domain/program/program.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import type { LabView } from './lab-view.ts';
 
 /** What a running program listens to, as the servers report it. */

@@ -1,5 +1,5 @@
-import type { SituationId } from '#domain/program/situations.ts';
-import type { Harm, PublishPattern, Work } from '#domain/program/verdict.ts';
+import type { SituationId } from '#broker/observe/verdict/model/situations.ts';
+import type { Harm, PublishPattern, Work } from '#broker/observe/verdict/model/verdict.ts';
 import type { Drive } from './drive.ts';
 import type { Feed } from './feed.ts';
 import type { ProgramCommand } from './instance.ts';

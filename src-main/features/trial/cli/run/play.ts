@@ -1,10 +1,15 @@
 import { isDeepStrictEqual } from 'node:util';
-import { isJetlabError } from '#domain/errors.ts';
-import type { FaultRecipe } from '#domain/lab/fault.ts';
-import { SITUATIONS, type Situation, type SituationAim, type SituationId } from '#domain/program/situations.ts';
-import { isTrip } from '#domain/program/trip.ts';
-import type { Lease, Mistake, ProgramVerdict } from '#domain/program/verdict.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
+import { isTrip } from '#broker/cluster/fault/model/trip.ts';
+import {
+  SITUATIONS,
+  type Situation,
+  type SituationAim,
+  type SituationId,
+} from '#broker/observe/verdict/model/situations.ts';
+import type { Lease, Mistake, ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import { isUnseen } from '../../model/checks.ts';
 import type { Played } from '../../model/played.ts';
 import { aimsOf } from './aims.ts';

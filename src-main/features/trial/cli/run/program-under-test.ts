@@ -1,8 +1,8 @@
-import type { JetlabError } from '#domain/errors.ts';
-import { programError } from '#domain/program/errors.ts';
-import type { Counts, WatchedProgram } from '#domain/program/program.ts';
-import type { Mistake } from '#domain/program/verdict.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import { programError } from '#broker/observe/program/model/errors.ts';
+import type { Counts, WatchedProgram } from '#broker/observe/program/model/program.ts';
+import type { Mistake } from '#broker/observe/verdict/model/verdict.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
 import { trialError } from '../../model/errors.ts';
 import { Instance, type ProgramCommand } from './instance.ts';

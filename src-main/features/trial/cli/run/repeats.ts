@@ -1,7 +1,7 @@
-import type { FaultRecipe } from '#domain/lab/fault.ts';
-import type { Situation, SituationAim, SituationId } from '#domain/program/situations.ts';
-import { isTrip } from '#domain/program/trip.ts';
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
+import { isTrip } from '#broker/cluster/fault/model/trip.ts';
+import type { Situation, SituationAim, SituationId } from '#broker/observe/verdict/model/situations.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 
 /*
  * Some workers publish a result for only some of their inputs. A fault that hits another input reveals nothing about

@@ -1,6 +1,6 @@
+import { JetlabError } from '#basics/errors/errors.ts';
+import { SITUATIONS } from '#broker/observe/verdict/model/situations.ts';
 import type { Lab } from '#cli/lab.ts';
-import { JetlabError } from '#domain/errors.ts';
-import { SITUATIONS } from '#domain/program/situations.ts';
 import { provedBy } from '../../model/proved.ts';
 import { outcomeOf, resultOf, type TrialReport } from '../../model/report.ts';
 import type { Progress } from '../progress.ts';

@@ -1,5 +1,5 @@
-import type { Lease } from '#domain/program/verdict.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { Lease } from '#broker/observe/verdict/model/verdict.ts';
 import type { TrialContext } from './plan.ts';
 import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { verdictOf } from './verdicts.ts';

@@ -1,7 +1,7 @@
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { formatCountOf } from '#domain/text/count.ts';
-import { shellWord } from '#domain/text/shell-word.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { formatCountOf } from '#basics/text/count.ts';
+import { shellWord } from '#basics/text/shell-word.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import type { TrialContext } from './plan.ts';
 
 const GIVE_DRIVE = 'If it serves calls, give --drive a command that makes one, and that fails if the call does.';

@@ -1,6 +1,6 @@
-import { found, notChecked, ruledOut, type CheckResult } from '#domain/check-result.ts';
-import type { DoneInput } from '#domain/program/verdict.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { found, notChecked, ruledOut, type CheckResult } from '#basics/check/check-result.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
+import type { DoneInput } from '#broker/observe/verdict/model/verdict.ts';
 import type { Feed } from './feed.ts';
 import { Instance, type ProgramCommand } from './instance.ts';
 import type { LabView } from './lab-view.ts';

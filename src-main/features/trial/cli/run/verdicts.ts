@@ -1,5 +1,5 @@
-import { READABLE_MS, type Question } from '#domain/program/evidence.ts';
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import { READABLE_MS, type Question } from '#broker/observe/verdict/model/evidence.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import type { TrialContext } from './plan.ts';
 
 const JUDGE_EVERY_MS = 300;

@@ -1,4 +1,4 @@
-import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
 
 /** The parts from which `generated-program.ts` builds a program. */
 export interface Parts {

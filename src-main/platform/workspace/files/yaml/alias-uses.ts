@@ -1,4 +1,4 @@
-import { isAlias, isCollection, isMap, isScalar, isSeq, type Document } from '#domain/yaml/syntax-tree.ts';
+import { isAlias, isCollection, isMap, isScalar, isSeq, type Document } from '#basics/yaml/syntax-tree.ts';
 
 type Path = readonly PropertyKey[];
 

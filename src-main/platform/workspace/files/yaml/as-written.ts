@@ -1,8 +1,8 @@
 import type { z } from 'zod';
-import { dataOf } from '#domain/yaml/document-data.ts';
-import { jsonValueAsWritten, losesSpelling } from '#domain/yaml/spelling.ts';
-import type { Document } from '#domain/yaml/syntax-tree.ts';
-import '#domain/problem-texts.ts';
+import { dataOf } from '#basics/yaml/document-data.ts';
+import { jsonValueAsWritten, losesSpelling } from '#basics/yaml/spelling.ts';
+import type { Document } from '#basics/yaml/syntax-tree.ts';
+import '#basics/errors/problem-texts.ts';
 
 /** A reason why a value does not fit its schema. */
 export interface Misfit {

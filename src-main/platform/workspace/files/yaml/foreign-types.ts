@@ -1,4 +1,4 @@
-import { isScalar, visit, type Document } from '#domain/yaml/syntax-tree.ts';
+import { isScalar, visit, type Document } from '#basics/yaml/syntax-tree.ts';
 
 const COLLECTIONS = /:(?:set|omap|pairs)$/;
 

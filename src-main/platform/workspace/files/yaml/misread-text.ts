@@ -7,7 +7,7 @@ import {
   visit,
   type Document,
   type Scalar,
-} from '#domain/yaml/syntax-tree.ts';
+} from '#basics/yaml/syntax-tree.ts';
 
 /**
  * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. A leading word with `!` becomes a

@@ -1,11 +1,11 @@
 import type { z } from 'zod';
-import { isJetlabError } from '#domain/errors.ts';
-import { runSteps, type Steps } from '#domain/steps.ts';
-import { hintAt } from '#domain/text/nearest-name.ts';
-import { pastedYaml } from '#domain/text/pasted-text.ts';
-import { offsetsIn } from '#domain/yaml/parse-yaml.ts';
-import { LineCounter, type Document } from '#domain/yaml/syntax-tree.ts';
-import { parseTypedYamlInSteps } from '#domain/yaml/typed-yaml.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { runSteps, type Steps } from '#basics/steps.ts';
+import { hintAt } from '#basics/text/nearest-name.ts';
+import { pastedYaml } from '#basics/text/pasted-text.ts';
+import { offsetsIn } from '#basics/yaml/parse-yaml.ts';
+import { LineCounter, type Document } from '#basics/yaml/syntax-tree.ts';
+import { parseTypedYamlInSteps } from '#basics/yaml/typed-yaml.ts';
 import { usesIn } from './alias-uses.ts';
 import { readAsWritten } from './as-written.ts';
 import { foreignTypes } from './foreign-types.ts';

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { isMap, isScalar, isSeq } from '#domain/yaml/syntax-tree.ts';
+import { isMap, isScalar, isSeq } from '#basics/yaml/syntax-tree.ts';
 import { schemasAt } from './unknown-fields.ts';
 
 /**

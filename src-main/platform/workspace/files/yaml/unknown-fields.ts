@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 
 /** A field that appears in a YAML file but is not defined in the file's schema. */
 export interface UnknownField {

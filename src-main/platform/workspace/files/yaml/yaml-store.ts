@@ -1,10 +1,10 @@
 import { mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { readLimited, writeWhole } from '#broker/files/index.ts';
-import type { JetlabError } from '#domain/errors.ts';
-import { runSteps, type Steps } from '#domain/steps.ts';
-import { SMALL_FILE } from '#domain/text/file-limit.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
+import { readLimited, writeWhole } from '#basics/node/files/index.ts';
+import { runSteps, type Steps } from '#basics/steps.ts';
+import { SMALL_FILE } from '#basics/text/file-limit.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import type { ValueSource } from '../../../rpc/serve.ts';
 import { Turns } from '../../../rpc/turns.ts';
 import { watchFolder } from '../watch-folder.ts';

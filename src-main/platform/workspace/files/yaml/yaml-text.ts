@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import type { YamlProblem } from './read-yaml-file.ts';
 
 /** Decodes a file. If its encoding is not valid, returns a problem with the affected line instead of the text. */

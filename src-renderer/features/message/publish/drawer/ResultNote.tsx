@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { firstMessageOf, type PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { ActionButton } from '#renderer/actions/index.ts';

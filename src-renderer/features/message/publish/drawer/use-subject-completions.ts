@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
-import { completeSubject } from '#domain/subject/complete.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { completeSubject } from '#basics/subject/complete.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { useHost, useTopic, type HostClient } from '#renderer/host/index.ts';
 import { inSlot, type Completion } from '#renderer/state/slots.tsx';

@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { LectureRun } from '#features/teaching/model/lecture/lecture.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';

@@ -1,6 +1,6 @@
 import { Fragment, type CSSProperties, type ReactNode } from 'react';
-import type { CallFilter } from '#domain/call/call-log.ts';
-import type { Call } from '#domain/call/call.ts';
+import type { CallFilter } from '#broker/observe/call/model/call-log.ts';
+import type { Call } from '#broker/observe/call/model/call.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { usePresent } from '#renderer/state/now.ts';
 import { pointMark } from '#renderer/state/points.ts';

@@ -1,4 +1,4 @@
-import type { Call } from '#domain/call/call.ts';
+import type { Call } from '#broker/observe/call/model/call.ts';
 
 /** The time in which one program had the lock without a break. */
 export interface Lease {

@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { useHost } from '#renderer/host/index.ts';

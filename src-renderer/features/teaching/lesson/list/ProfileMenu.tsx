@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';

@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import type { LessonRun, LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
 import { runAction } from '#renderer/actions/run-action.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';

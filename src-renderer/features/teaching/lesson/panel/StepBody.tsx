@@ -1,4 +1,4 @@
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorData } from '#basics/errors/errors.ts';
 import { type PointName } from '#features/cluster/model/points.ts';
 import type { LessonRun } from '#features/teaching/model/lesson/lesson.ts';
 import { pointOf, roleIn } from '#features/teaching/model/lesson/points.ts';

@@ -1,4 +1,4 @@
-import { checkConsumerLimits } from '#domain/limits/breaches.ts';
+import { checkConsumerLimits } from '#broker/cluster/limits/model/breaches.ts';
 import type { ConsumerConfig } from '../schema.ts';
 import { refused, type ConsumerCheckContext, type ConsumerProblem } from './context.ts';
 

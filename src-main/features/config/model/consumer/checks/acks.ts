@@ -1,4 +1,4 @@
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { keptWithoutAck } from '../../stream/kept-without-ack.ts';
 import { isPush, type CompleteConsumerConfig } from '../defaults.ts';
 import type { ConsumerConfig } from '../schema.ts';

@@ -1,5 +1,5 @@
-import type { AccountLimits } from '#domain/limits/account-limits.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import type { AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
 import type { ConfigProblem, Remedy } from '../../config-problem.ts';
 import type { ConsumerConfig, ConsumerFieldName } from '../schema.ts';
 

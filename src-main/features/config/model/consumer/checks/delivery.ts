@@ -1,5 +1,5 @@
-import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { checkSubject, hasWildcard, isSubset } from '#domain/subject/subject.ts';
+import { canMatch, storedSubjects } from '#basics/subject/stored-subjects.ts';
+import { checkSubject, hasWildcard, isSubset } from '#basics/subject/subject.ts';
 import { filtersOf, type CompleteConsumerConfig } from '../defaults.ts';
 import type { ConsumerConfig, DeliverPolicy } from '../schema.ts';
 import { advised, keep, refused, type ConsumerCheckContext, type ConsumerProblem } from './context.ts';

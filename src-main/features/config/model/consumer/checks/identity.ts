@@ -1,5 +1,5 @@
-import { plainName } from '#domain/text/plain-name.ts';
-import { utf8Length } from '#domain/text/text-size.ts';
+import { plainName } from '#basics/text/plain-name.ts';
+import { utf8Length } from '#basics/text/text-size.ts';
 import { isAssetName } from '../../stream/checks/identity.ts';
 import type { ConsumerConfig } from '../schema.ts';
 import { advised, refused, type ConsumerCheckContext, type ConsumerProblem } from './context.ts';

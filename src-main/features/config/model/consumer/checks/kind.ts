@@ -1,5 +1,5 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { withStreamDefaults } from '../../stream/defaults.ts';
 import { isPush, type CompleteConsumerConfig } from '../defaults.ts';
 import type { ConsumerConfig } from '../schema.ts';

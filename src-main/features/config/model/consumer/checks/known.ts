@@ -1,4 +1,4 @@
-import { compareVersions, isKnownTo } from '#domain/config/config-field.ts';
+import { compareVersions, isKnownTo } from '#basics/nats/config-field.ts';
 import { consumerFields } from '../fields/all.ts';
 import type { ConsumerConfig } from '../schema.ts';
 import { advised, keep, refused, type ConsumerCheckContext, type ConsumerProblem } from './context.ts';

@@ -1,4 +1,4 @@
-import { INT64_END, isRfc3339, isWhole } from '#domain/text/text-size.ts';
+import { INT64_END, isRfc3339, isWhole } from '#basics/text/text-size.ts';
 import type { ConsumerConfig, ConsumerFieldName } from '../schema.ts';
 import { refused, type ConsumerProblem } from './context.ts';
 

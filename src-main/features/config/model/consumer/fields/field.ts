@@ -1,4 +1,4 @@
-import { commonFacts, type ConfigField, type FieldFacts, type FieldUnit } from '#domain/config/config-field.ts';
+import { commonFacts, type ConfigField, type FieldFacts, type FieldUnit } from '#basics/nats/config-field.ts';
 import type { ConsumerFieldName } from '../schema.ts';
 
 /** The steps of the consumer form. Each field belongs to one. */

@@ -1,6 +1,6 @@
-import { checkStreamLimits, type Breach } from '#domain/limits/breaches.ts';
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { formatLimitBytes } from '#domain/text/bytes.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { checkStreamLimits, type Breach } from '#broker/cluster/limits/model/breaches.ts';
 import type { Remedy } from '../../config-problem.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { refused, type StreamCheckContext, type StreamProblem } from './context.ts';

@@ -1,6 +1,6 @@
-import type { AccountLimits } from '#domain/limits/account-limits.ts';
-import type { LimitedStream } from '#domain/limits/breaches.ts';
-import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema.ts';
+import type { StreamConfig, StreamFieldName } from '#basics/nats/stream-config/schema.ts';
+import type { AccountLimits } from '#broker/cluster/limits/model/account-limits.ts';
+import type { LimitedStream } from '#broker/cluster/limits/model/breaches.ts';
 import type { ConfigProblem, Remedy } from '../../config-problem.ts';
 import type { StreamIntentId } from '../intents.ts';
 

@@ -1,7 +1,7 @@
-import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts';
-import { checkSubject, hasWildcard, isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { checkTransform } from '#domain/subject/transform/transform.ts';
-import { isRfc3339, isWhole } from '#domain/text/text-size.ts';
+import type { StreamConfig, StreamSource } from '#basics/nats/stream-config/schema.ts';
+import { checkSubject, hasWildcard, isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { checkTransform } from '#basics/subject/transform/transform.ts';
+import { isRfc3339, isWhole } from '#basics/text/text-size.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { advised, keep, refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 import { findCycle } from './cycle.ts';

@@ -1,5 +1,5 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { ExistingStream } from './context.ts';
 
 /**

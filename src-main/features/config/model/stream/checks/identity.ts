@@ -1,5 +1,5 @@
-import { plainName } from '#domain/text/plain-name.ts';
-import { utf8Length } from '#domain/text/text-size.ts';
+import { plainName } from '#basics/text/plain-name.ts';
+import { utf8Length } from '#basics/text/text-size.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { advised, keep, refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 

@@ -1,5 +1,5 @@
-import { compareVersions, isKnownTo } from '#domain/config/config-field.ts';
-import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema.ts';
+import { compareVersions, isKnownTo } from '#basics/nats/config-field.ts';
+import type { StreamConfig, StreamFieldName } from '#basics/nats/stream-config/schema.ts';
 import { streamFields } from '../fields/all.ts';
 import { refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 

@@ -1,6 +1,6 @@
-import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { INT32_END, INT64_END, isWhole } from '#domain/text/text-size.ts';
+import type { StreamConfig, StreamFieldName } from '#basics/nats/stream-config/schema.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import { INT32_END, INT64_END, isWhole } from '#basics/text/text-size.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { advised, keep, refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 

@@ -1,5 +1,5 @@
-import { formatLimitBytes } from '#domain/text/bytes.ts';
-import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
+import { formatLimitBytes } from '#basics/text/bytes.ts';
+import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { keptWithoutAck } from '../kept-without-ack.ts';
 import { advised, keep, refused, type StreamCheckContext, type StreamProblem } from './context.ts';

@@ -1,4 +1,4 @@
-import { quorumOf, tolerates } from '#domain/lab/topology.ts';
+import { quorumOf, tolerates } from '#broker/cluster/lab/model/topology.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { advised, keep, refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 

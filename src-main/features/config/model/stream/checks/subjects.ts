@@ -1,12 +1,12 @@
-import type { StreamConfig } from '#domain/stream/config/schema.ts';
-import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
+import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import {
   checkSubject,
   describeSubjectProblem,
   halfWildcard,
   isSubset,
   subjectsCollide,
-} from '#domain/subject/subject.ts';
+} from '#basics/subject/subject.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { advised, keep, refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 

@@ -1,5 +1,5 @@
-import { checkSubject, isSubset, subjectsCollide } from '#domain/subject/subject.ts';
-import { checkTransform, isConstant } from '#domain/subject/transform/transform.ts';
+import { checkSubject, isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { checkTransform, isConstant } from '#basics/subject/transform/transform.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { advised, keep, refused, type StreamProblem } from './context.ts';
 

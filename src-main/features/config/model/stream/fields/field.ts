@@ -1,5 +1,5 @@
-import { commonFacts, type ConfigField, type FieldFacts, type FieldUnit } from '#domain/config/config-field.ts';
-import type { StreamFieldName } from '#domain/stream/config/schema.ts';
+import { commonFacts, type ConfigField, type FieldFacts, type FieldUnit } from '#basics/nats/config-field.ts';
+import type { StreamFieldName } from '#basics/nats/stream-config/schema.ts';
 
 /** The steps of the stream form. Each field belongs to one. */
 export type StreamFieldGroup = 'subjects' | 'limits' | 'storage' | 'advanced';

@@ -1,4 +1,4 @@
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatLength } from '#basics/text/elapsed.ts';
 import type { Output } from '../../flow/handlers.ts';
 import { writeShare } from '../../flow/quantities.ts';
 import { ownPublishers } from '../../flow/rates.ts';

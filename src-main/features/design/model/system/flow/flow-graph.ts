@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Line } from '../../gesture/gesture.ts';
 import { lineKey, rateOf, rateText, type Card, type Link, type Part } from '../drawing.ts';
 import { inputsOf } from '../inputs.ts';

@@ -1,4 +1,4 @@
-import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
 import { acceptProposal, adviseDesign } from '../../advice/advise.ts';
 import { emptyDesign, type Design, type PlannedSubject } from '../../document.ts';
 import { applyChange } from '../../edit/change.ts';

@@ -1,4 +1,4 @@
-import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { seededRandom } from '#basics/seeded-random.ts';
 import { emptyDesign, type Design, type PlannedHandler } from '../../document.ts';
 
 const NAMES =

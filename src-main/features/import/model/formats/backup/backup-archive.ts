@@ -1,5 +1,5 @@
-import { tarEntries } from '#domain/bytes/tar.ts';
-import { lossyText } from '#domain/text/file-text.ts';
+import { tarEntries } from '#basics/bytes/tar.ts';
+import { lossyText } from '#basics/text/file-text.ts';
 import { unpackS2, varintAt } from './s2.ts';
 
 /** The magic string at the start of archives from newer servers. */

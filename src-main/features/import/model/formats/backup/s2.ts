@@ -1,4 +1,4 @@
-import { unpackBlock } from '#domain/bytes/snappy-block.ts';
+import { unpackBlock } from '#basics/bytes/snappy-block.ts';
 
 /** The limit for the unpacked size, because a few bytes can unpack to gigabytes. */
 const MAX_UNPACKED = 100_000_000;

@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import type { Placeholder, PlannedSubject } from '#features/design/model/document.ts';
 import { Found } from '../../found.ts';
 import { fields, items, text, type Fields, type PartialImport } from '../../imported-design.ts';

@@ -1,4 +1,4 @@
-import { fnv1a } from '#domain/subject/transform/partition.ts';
+import { fnv1a } from '#basics/subject/transform/partition.ts';
 import { withoutServerFields } from '#features/design/model/compare/live.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '#features/design/model/document.ts';
 import { designOf, fields, text, type Fields, type ImportFormat, type ReadLine } from '../../imported-design.ts';

@@ -1,4 +1,4 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { fields, items, text, type Fields } from '../../imported-design.ts';
 import { counting, remark, type Remark } from '../../remarks/remark.ts';
 import type { ImportSource } from '../../source/source.ts';

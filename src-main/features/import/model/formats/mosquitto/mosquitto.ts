@@ -1,4 +1,4 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { Found } from '../../found.ts';
 import type { ImportFormat } from '../../imported-design.ts';
 import { remark } from '../../remarks/remark.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { parseDuration } from '#domain/text/duration.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseDuration } from '#basics/text/duration.ts';
 import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-nack.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '#features/design/model/document.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';

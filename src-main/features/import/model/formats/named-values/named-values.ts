@@ -1,4 +1,4 @@
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { Found } from '../../found.ts';
 import { fields, type Fields, type ImportFormat, type ReadLine } from '../../imported-design.ts';

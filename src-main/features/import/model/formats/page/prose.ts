@@ -1,5 +1,5 @@
-import { hasWildcard, isSubset } from '#domain/subject/subject.ts';
-import { tokensOf } from '#domain/subject/tokens.ts';
+import { hasWildcard, isSubset } from '#basics/subject/subject.ts';
+import { tokensOf } from '#basics/subject/tokens.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { Found } from '../../found.ts';
 import { isSystemSubject, type ImportedDesign } from '../../imported-design.ts';

@@ -1,5 +1,5 @@
-import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
-import { confNumber } from '#domain/server-config/conf-number.ts';
+import { confNumber } from '#basics/nats/server-config/conf-number.ts';
+import type { PermissionList, PlannedMapping, PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import type { PlannedAccount } from '#features/design/model/document.ts';
 import { fields, items, text, type Fields } from '../../imported-design.ts';
 import { remark, type Remark } from '../../remarks/remark.ts';

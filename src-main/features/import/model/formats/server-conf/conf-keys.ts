@@ -1,4 +1,4 @@
-import { confNumber } from '#domain/server-config/conf-number.ts';
+import { confNumber } from '#basics/nats/server-config/conf-number.ts';
 import { remark, type Remark } from '../../remarks/remark.ts';
 import type { LineOf } from '../../remarks/unused-fields.ts';
 

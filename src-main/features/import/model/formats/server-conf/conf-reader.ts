@@ -1,5 +1,5 @@
-import { parseConf, type ConfBlock, type ConfNode } from '#domain/server-config/parse-conf.ts';
-import type { TextProblem } from '#domain/yaml/read-yaml.ts';
+import { parseConf, type ConfBlock, type ConfNode } from '#basics/nats/server-config/parse-conf.ts';
+import type { TextProblem } from '#basics/yaml/read-yaml.ts';
 
 /** A value in nats-server.conf. Numbers, sizes and durations are kept as strings. */
 export type ConfValue = string | boolean | ConfValue[] | ConfMap;

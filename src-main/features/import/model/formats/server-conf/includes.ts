@@ -1,6 +1,6 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { parseConf, type ConfNode } from '#domain/server-config/parse-conf.ts';
-import { fileText } from '#domain/text/file-text.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseConf, type ConfNode } from '#basics/nats/server-config/parse-conf.ts';
+import { fileText } from '#basics/text/file-text.ts';
 import type { GivenFile } from '../../files/given-file.ts';
 import { remark, type Remark } from '../../remarks/remark.ts';
 import { includedName } from './conf-reader.ts';

@@ -1,5 +1,5 @@
-import type { PlannedRole } from '#domain/access/roles.ts';
-import { formatFew } from '#domain/text/count.ts';
+import { formatFew } from '#basics/text/count.ts';
+import type { PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import type { PlannedAccount } from '#features/design/model/document.ts';
 import { accountName } from '#features/design/model/isolation/accounts.ts';
 import {

@@ -1,4 +1,4 @@
-import { fnv1a } from '#domain/subject/transform/partition.ts';
+import { fnv1a } from '#basics/subject/transform/partition.ts';
 import { Found } from '../../found.ts';
 import type { PartialImport, ReadLine } from '../../imported-design.ts';
 import { listRemark, remark, type NamedLine, type Remark } from '../../remarks/remark.ts';

@@ -1,4 +1,4 @@
-import { writeDuration, type Nanos } from '#domain/text/duration.ts';
+import { writeDuration, type Nanos } from '#basics/text/duration.ts';
 import type { Fields } from '../../imported-design.ts';
 import { reason, type Reason } from '../../remarks/remark.ts';
 import { fieldNamed, type Kind } from '../../values/field-names.ts';

@@ -1,4 +1,4 @@
-import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { unescapeMarkdown } from '#basics/text/markdown.ts';
 import type { Found } from '../../found.ts';
 import { reason, remark } from '../../remarks/remark.ts';
 import { isNothing } from './column-uses.ts';

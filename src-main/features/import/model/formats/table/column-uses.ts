@@ -1,4 +1,4 @@
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import { SUBJECT_KINDS } from '#features/design/model/document.ts';
 import { columnNamed, TABLE_COLUMNS } from '#features/design/model/table/columns.ts';
 import { fieldNamed } from '../../values/field-names.ts';

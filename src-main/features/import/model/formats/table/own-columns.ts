@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import { parseBytes } from '#domain/text/bytes.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { parseBytes } from '#basics/text/bytes.ts';
 import type { PlannedSubject } from '#features/design/model/document.ts';
 import { TABLE_COLUMNS, type ColumnId } from '#features/design/model/table/columns.ts';
 import { readNumber } from '#features/design/model/table/read-number.ts';

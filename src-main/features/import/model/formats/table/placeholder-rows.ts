@@ -1,4 +1,4 @@
-import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { unescapeMarkdown } from '#basics/text/markdown.ts';
 import { PLACEHOLDER_TYPES, type Placeholder } from '#features/design/model/document.ts';
 import { readNumber } from '#features/design/model/table/read-number.ts';
 import type { Found } from '../../found.ts';

@@ -1,4 +1,4 @@
-import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { unescapeMarkdown } from '#basics/text/markdown.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { Found } from '../../found.ts';
 import type { ReadLine } from '../../imported-design.ts';

@@ -1,4 +1,4 @@
-import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { unescapeMarkdown } from '#basics/text/markdown.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { REPLIES, UNRESTRICTED } from '#features/design/model/export/unrestricted.ts';
 import type { Found } from '../../found.ts';

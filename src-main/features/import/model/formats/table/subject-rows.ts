@@ -1,4 +1,4 @@
-import { hasWildcard, isSubset } from '#domain/subject/subject.ts';
+import { hasWildcard, isSubset } from '#basics/subject/subject.ts';
 import type { PlannedStream, PlannedSubject } from '#features/design/model/document.ts';
 import { withoutOverlap } from '#features/design/model/match/without-overlap.ts';
 import { toPattern } from '#features/design/model/tokens.ts';

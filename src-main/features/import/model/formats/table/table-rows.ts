@@ -1,4 +1,4 @@
-import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { unescapeMarkdown } from '#basics/text/markdown.ts';
 import type { PlannedStream } from '#features/design/model/document.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { Found } from '../../found.ts';

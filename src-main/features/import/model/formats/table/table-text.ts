@@ -1,4 +1,4 @@
-import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { unescapeMarkdown } from '#basics/text/markdown.ts';
 
 /** A table from a Markdown page, a CSV file or a sheet. `heads` are its column titles. */
 export interface TextTable {

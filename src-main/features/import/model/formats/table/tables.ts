@@ -1,4 +1,4 @@
-import { unescapeMarkdown } from '#domain/text/markdown.ts';
+import { unescapeMarkdown } from '#basics/text/markdown.ts';
 import { Found } from '../../found.ts';
 import { designOf, type ImportFormat, type PartialImport } from '../../imported-design.ts';
 import { reason, remark } from '../../remarks/remark.ts';

@@ -1,4 +1,4 @@
-import { formatCount } from '#domain/text/count.ts';
+import { formatCount } from '#basics/text/count.ts';
 import { encode, type ParsedKey, type ParsedText } from '../parsed-key.ts';
 
 const LINE = /^\s*(?:export\s+)?([^\s=]+)\s*=(\s*)(.*)$/s;

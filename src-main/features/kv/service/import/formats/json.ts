@@ -1,6 +1,6 @@
-import { parseExactJson } from '#domain/text/exact-json.ts';
-import { formatJson } from '#domain/text/json-text.ts';
-import { pastedYaml } from '#domain/text/pasted-text.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
+import { formatJson } from '#basics/text/json-text.ts';
+import { pastedYaml } from '#basics/text/pasted-text.ts';
 import { kvError } from '../../../model/errors.ts';
 import type { ParsedKey, ParsedText, ParseOptions } from '../parsed-key.ts';
 import { foreignRecords } from './foreign.ts';

@@ -1,5 +1,5 @@
-import { parseExactJson } from '#domain/text/exact-json.ts';
-import { formatJson } from '#domain/text/json-text.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
+import { formatJson } from '#basics/text/json-text.ts';
 import { kvError } from '../../../model/errors.ts';
 import type { ParsedKey, ParsedText } from '../parsed-key.ts';
 import { foreignRecords, hasForeignField } from './foreign.ts';

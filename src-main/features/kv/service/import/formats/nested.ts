@@ -1,5 +1,5 @@
-import { formatCount } from '#domain/text/count.ts';
-import { isExactNumber } from '#domain/text/exact-json.ts';
+import { formatCount } from '#basics/text/count.ts';
+import { isExactNumber } from '#basics/text/exact-json.ts';
 import { encode, type ParsedKey } from '../parsed-key.ts';
 
 const DEEPEST = 64;

@@ -3,7 +3,7 @@ import { ApplicationHeaders } from '../../../model/application-headers.ts';
 import type { KvEntry } from '../../../model/kv-entry.ts';
 import { asText, encode, type ParsedKey } from '../parsed-key.ts';
 import { jsonOf } from './nested.ts';
-import '#domain/problem-texts.ts';
+import '#basics/errors/problem-texts.ts';
 
 /**
  * A complete revision as a JSON object. Text is unchanged, other bytes are in base64.

@@ -1,4 +1,4 @@
-import type { JetlabError } from '#domain/errors.ts';
+import type { JetlabError } from '#basics/errors/errors.ts';
 import { asText, type ParsedKey } from '../parsed-key.ts';
 
 /** The profile name that means "no profile". It selects the documents that are not tied to a profile. */

@@ -1,10 +1,10 @@
-import { LinePositions } from '#domain/text/line-positions.ts';
-import { pastedYaml } from '#domain/text/pasted-text.ts';
-import { dataOf } from '#domain/yaml/document-data.ts';
-import { parseYamlDocuments } from '#domain/yaml/parse-yaml.ts';
-import { readQuickly } from '#domain/yaml/quick-data.ts';
-import { jsonValueAsWritten, type MakeScalar } from '#domain/yaml/spelling.ts';
-import { isCollection, stringify, visit, type Scalar } from '#domain/yaml/syntax-tree.ts';
+import { LinePositions } from '#basics/text/line-positions.ts';
+import { pastedYaml } from '#basics/text/pasted-text.ts';
+import { dataOf } from '#basics/yaml/document-data.ts';
+import { parseYamlDocuments } from '#basics/yaml/parse-yaml.ts';
+import { readQuickly } from '#basics/yaml/quick-data.ts';
+import { jsonValueAsWritten, type MakeScalar } from '#basics/yaml/spelling.ts';
+import { isCollection, stringify, visit, type Scalar } from '#basics/yaml/syntax-tree.ts';
 import { kvError } from '../../../model/errors.ts';
 import type { ParsedText, ParseOptions } from '../parsed-key.ts';
 import { emptyRemark, keysOfNested, withoutRepeats, Written } from './nested.ts';

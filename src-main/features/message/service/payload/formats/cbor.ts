@@ -1,4 +1,4 @@
-import type { ValueSink } from '#domain/text/pretty-text.ts';
+import type { ValueSink } from '#basics/text/pretty-text.ts';
 import { ByteReader, Malformed } from './byte-reader.ts';
 import { formatBytes, formatNumber, quotedUtf8 } from './format-value.ts';
 

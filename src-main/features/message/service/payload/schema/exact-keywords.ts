@@ -1,5 +1,5 @@
 import type { FuncKeywordDefinition } from 'ajv';
-import { isExact, isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
+import { isExact, isExactNumber, parseExactJson } from '#basics/text/exact-json.ts';
 import { compareDecimals, decimalKey, InexactNumber, isMultiple } from './decimal.ts';
 
 /**

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import protobuf from 'protobufjs';
 import protojson from 'protobufjs/ext/protojson.js';
 import { expect, test } from 'vitest';
-import { parseExactJson } from '#domain/text/exact-json.ts';
+import { parseExactJson } from '#basics/text/exact-json.ts';
 import type { ProtobufShapes } from '../formats/protobuf.ts';
 import { readProto } from '../schema-files.ts';
 import { encodeProtobuf } from './protobuf-encode.ts';

@@ -1,6 +1,6 @@
 import protobuf from 'protobufjs';
-import { isExactNumber } from '#domain/text/exact-json.ts';
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { isExactNumber } from '#basics/text/exact-json.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import { kindOf, type FieldShape, type MessageShape, type ProtobufShapes } from '../formats/protobuf.ts';
 import { isBase64 } from '../is-base64.ts';
 import { fieldsOfJson, holdsJson, isWrapper, textFormOf, wellKnownName } from './protobuf-well-known.ts';

@@ -1,4 +1,4 @@
-import { isExactNumber } from '#domain/text/exact-json.ts';
+import { isExactNumber } from '#basics/text/exact-json.ts';
 
 /** How a well-known type is written as a text in Protobuf's JSON form. */
 interface TextForm {

@@ -1,4 +1,4 @@
-import { subjectMatches } from '#domain/subject/subject.ts';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { TokenForm } from '../../../model/payload-schema.ts';
 
 /** The subjects for which a schema is meant. */

@@ -1,4 +1,4 @@
-import { nearestName } from '#domain/text/nearest-name.ts';
+import { nearestName } from '#basics/text/nearest-name.ts';
 import { ignoredByDraft } from './dialects.ts';
 import { documentOf, type WholeSchema } from './json-schema.ts';
 import { partOf, referred, type Part, type Placed } from './schema-parts.ts';

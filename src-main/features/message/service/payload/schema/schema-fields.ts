@@ -1,4 +1,4 @@
-import { exactNumber, isExact, JSON_NUMBER } from '#domain/text/exact-json.ts';
+import { exactNumber, isExact, JSON_NUMBER } from '#basics/text/exact-json.ts';
 import type { SchemaField } from '../../../model/payload-schema.ts';
 import { digitsAmong } from './exact-keywords.ts';
 import { documentOf, type WholeSchema } from './json-schema.ts';

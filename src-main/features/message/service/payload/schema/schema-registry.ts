@@ -1,4 +1,4 @@
-import { formatBytes } from '#domain/text/bytes.ts';
+import { formatBytes } from '#basics/text/bytes.ts';
 import type { JsonSchemas, SchemaField, SchemaVerdict } from '../../../model/payload-schema.ts';
 import { sampleOfSchema } from '../../../model/schema-sample.ts';
 import type { ProtobufShapes } from '../formats/protobuf.ts';

@@ -1,5 +1,5 @@
-import type { WatchedProgram } from '#domain/program/program.ts';
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
+import type { ProgramVerdict } from '#broker/observe/verdict/model/verdict.ts';
 import type { Host } from '#features/contracts.ts';
 import type { Facts } from '../../../model/lesson/facts.ts';
 import { SampleName } from '../../../model/lesson/samples.ts';

@@ -1,4 +1,4 @@
-import type { ErrorValue } from '#domain/error-value.ts';
+import type { ErrorValue } from '#basics/errors/error-value.ts';
 import type { Facts } from '../../../model/lesson/facts.ts';
 import type { LessonFile, LessonStep, Measure } from '../../../model/lesson/lesson-file.ts';
 import type { LessonRun } from '../../../model/lesson/lesson.ts';

@@ -1,4 +1,4 @@
-import { waitUntil } from '#broker/wait/index.ts';
+import { waitUntil } from '#basics/node/wait/index.ts';
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';
 import { teachingError } from '../../../model/errors.ts';
 import type { LessonAction } from '../../../model/lesson/action.ts';

@@ -1,4 +1,4 @@
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
 import type { OpenLesson } from '../learner-store.ts';
 import type { LessonContext } from '../perform/context.ts';
 import { mapSubjects } from '../perform/map-subjects.ts';

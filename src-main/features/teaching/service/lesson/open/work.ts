@@ -1,4 +1,4 @@
-import { toErrorData } from '#domain/to-error-data.ts';
+import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { Work } from './lesson-state.ts';
 
 /** Creates the progress of a list of actions, all of them still waiting. */

@@ -1,4 +1,4 @@
-import { type PlannedMapping } from '#domain/access/roles.ts';
+import { type PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import type { Host } from '#features/contracts.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { callOther } from '../other-features.ts';

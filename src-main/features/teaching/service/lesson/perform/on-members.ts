@@ -1,8 +1,8 @@
-import { restoreSize } from '#broker/member/index.ts';
-import { isJetlabError } from '#domain/errors.ts';
-import { describeHarm, formatChange, losesData, lossesOf } from '#domain/member/format.ts';
-import type { MemberChange } from '#domain/member/member-change.ts';
-import { isStranded } from '#domain/member/plan-groups.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import { restoreSize } from '#broker/cluster/member/index.ts';
+import { describeHarm, formatChange, losesData, lossesOf } from '#broker/cluster/member/model/format.ts';
+import type { MemberChange } from '#broker/cluster/member/model/member-change.ts';
+import { isStranded } from '#broker/cluster/member/model/plan-groups.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { valueNow } from '../require-free.ts';
 import type { LessonContext, Performers } from './context.ts';

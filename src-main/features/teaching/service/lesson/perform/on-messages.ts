@@ -1,4 +1,4 @@
-import { JetlabError } from '#domain/errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { teachingError } from '../../../model/errors.ts';
 import type { ActionOf } from '../../../model/lesson/action.ts';

@@ -1,5 +1,5 @@
-import { isJetlabError } from '#domain/errors.ts';
-import type { FaultRecipe } from '#domain/lab/fault.ts';
+import { isJetlabError } from '#basics/errors/errors.ts';
+import type { FaultRecipe } from '#broker/cluster/fault/model/fault.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { nodeMeant } from '../../../model/lesson/read-facts.ts';

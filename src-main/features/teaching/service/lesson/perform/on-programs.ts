@@ -1,4 +1,4 @@
-import { SITUATIONS, type Situation } from '#domain/program/situations.ts';
+import { SITUATIONS, type Situation } from '#broker/observe/verdict/model/situations.ts';
 import type { LessonContext, Performers } from './context.ts';
 import { onMessages } from './on-messages.ts';
 

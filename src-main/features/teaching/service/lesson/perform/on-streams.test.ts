@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { natsError } from '#domain/nats-errors.ts';
+import { natsError } from '#basics/errors/nats-errors.ts';
 import type { Host } from '#features/contracts.ts';
 import type { LessonContext } from './context.ts';
 import { removeStream } from './on-streams.ts';

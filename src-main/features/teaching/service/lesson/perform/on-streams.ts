@@ -1,4 +1,4 @@
-import { isJetlabError, type JetlabError } from '#domain/errors.ts';
+import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
 import type { Host } from '#features/contracts.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { consumerConfigOf, streamConfigOf } from '../../../model/lesson/forms.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { retry, waitUntil } from '#broker/wait/index.ts';
-import { labError } from '#domain/lab/errors.ts';
+import { retry, waitUntil } from '#basics/node/wait/index.ts';
+import { labError } from '#broker/cluster/lab/model/errors.ts';
 
 const POLL_MS = 50;
 

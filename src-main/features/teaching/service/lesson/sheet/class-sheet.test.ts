@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { csvCell } from '#domain/text/csv.ts';
+import { csvCell } from '#basics/text/csv.ts';
 import type { LearnerRecord } from '../learner-store.ts';
 import { classSheet } from './class-sheet.ts';
 

@@ -1,4 +1,4 @@
-import { CSV_BOM, csvCell } from '#domain/text/csv.ts';
+import { CSV_BOM, csvCell } from '#basics/text/csv.ts';
 import { COLUMNS, type SheetRow } from './sheet-row.ts';
 
 /** CSV as in RFC 4180, with a byte order mark so that spreadsheets read it as UTF-8. */

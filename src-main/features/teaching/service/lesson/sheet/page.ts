@@ -1,4 +1,4 @@
-import { htmlDocument } from '#domain/text/html-document.ts';
+import { htmlDocument } from '#basics/text/html-document.ts';
 import { COLUMNS, type SheetRow } from './sheet-row.ts';
 
 const STYLE = `

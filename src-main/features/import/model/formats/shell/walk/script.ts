@@ -1,5 +1,5 @@
 import { parse, type ParsedScript } from 'unbash';
-import { LinePositions } from '#domain/text/line-positions.ts';
+import { LinePositions } from '#basics/text/line-positions.ts';
 import { MAPPING_FUNCTION } from '../../../remarks/open-variables.ts';
 import { remark, type Remark } from '../../../remarks/remark.ts';
 import { DEFINITION } from '../definition.ts';

@@ -1,0 +1,97 @@
+import { ObservedPrograms } from '#broker/observe/program/observed-programs.ts';
+import {
+  Buckets,
+  Link,
+  LoginPorts,
+  type ClientListeners,
+  type LinkMode,
+  type LinkSpec,
+  type LinkStats,
+} from '../link/index.ts';
+import type { Refusal } from '../link/model/listeners.ts';
+import { SiteTimeouts } from './site-timeouts.ts';
+
+/**
+ * Opens the lab's links and keeps them by id. Links are the TCP proxies between servers, and between clients and a
+ * server.
+ */
+export class OwnedLinks {
+  readonly programs = new ObservedPrograms();
+  readonly siteTimeouts = new SiteTimeouts();
+  readonly loginPorts = new LoginPorts();
+  readonly #links = new Map<string, Link>();
+  readonly #lines = new Buckets();
+  readonly #onRefusal: (refusal: Refusal) => void;
+  #areClientsBlocked = false;
+
+  constructor(onRefusal: (refusal: Refusal) => void) {
+    this.#onRefusal = onRefusal;
+  }
+
+  /**
+   * Opens all of these links or none.
+   * @throws JetlabError `port-in-use` for the first port that is in use.
+   */
+  async open(specs: readonly LinkSpec[]): Promise<void> {
+    const results = await Promise.allSettled(specs.map((spec) => this.#openOne(spec)));
+    const failed = results.find((result) => result.status === 'rejected');
+    if (!failed) return;
+    await this.close(specs.map(({ id }) => id));
+    throw failed.reason;
+  }
+
+  setMode(id: string, mode: LinkMode): void {
+    this.#link(id).setMode(mode);
+    this.siteTimeouts.update(id);
+  }
+
+  setListeners(id: string, listeners: ClientListeners): Promise<void> {
+    return this.#link(id).setListeners(listeners);
+  }
+
+  /** Blocks or unblocks all client links, including those that are opened later. */
+  setClientsBlocked(isBlocked: boolean): void {
+    this.#areClientsBlocked = isBlocked;
+    for (const link of this.#clientLinks) link.setBlocked(isBlocked);
+  }
+
+  stats(): LinkStats[] {
+    return [...this.#links.values()].map((link) => link.stats());
+  }
+
+  async close(ids: readonly string[] = [...this.#links.keys()]): Promise<void> {
+    const links = ids.flatMap((id) => this.#links.get(id) ?? []);
+    for (const id of ids) {
+      this.#links.delete(id);
+      this.siteTimeouts.remove(id);
+    }
+    if (this.#links.size === 0) await this.loginPorts.close();
+    await Promise.all(links.map((link) => link.close()));
+  }
+
+  get #clientLinks(): Link[] {
+    return [...this.#links].flatMap(([id, link]) => (id.startsWith('client-') ? [link] : []));
+  }
+
+  #link(id: string): Link {
+    const link = this.#links.get(id);
+    if (!link) throw new Error(`there is no link ${id}`);
+    return link;
+  }
+
+  async #openOne(spec: LinkSpec): Promise<void> {
+    if (this.#links.has(spec.id)) throw new Error(`link ${spec.id} is open already`);
+    const node = spec.id.replace('client-', '');
+    const link = await Link.open(spec, {
+      lines: this.#lines,
+      onClient: (connection, connectInfo) => {
+        connection.relayed = this.loginPorts.behind(connection.dialed);
+        this.programs.add(node, connection, connectInfo);
+      },
+      onRefusal: this.#onRefusal,
+    });
+    if (spec.kind === 'client') link.setBlocked(this.#areClientsBlocked);
+    if (spec.kind === 'gateway' || spec.kind === 'leaf') this.siteTimeouts.add(spec.id, link);
+    this.#links.set(spec.id, link);
+  }
+}

@@ -1,0 +1,11 @@
+export { MonitorError, MonitorHttp, type MonitorFailure, type MonitorSource } from './http.ts';
+export { NodeMonitor, type Health, type JszDetail } from './node-monitor.ts';
+export { goDurationMs } from '#basics/text/go-duration.ts';
+export { type Routez } from './model/routez.ts';
+export type { Connz } from './model/connz.ts';
+export { Jsz, type ConsumerDetail, type StreamDetail } from './model/jsz.ts';
+export type { RaftGroupState, Raftz } from './model/raftz.ts';
+export type { Varz } from './model/varz.ts';
+export { whyFromPage } from './page-check.ts';
+export { pollAfterMs } from './poll-after.ts';
+export { type Answers, nodeViewOf, nodesAcross, readNodeView } from './node-view.ts';
