@@ -6,7 +6,6 @@ import { natsError } from '#basics/errors/nats-errors.ts';
 import { checkConfig } from '#broker/cluster/config/check-config.ts';
 import { checkAdditions, findOwnListener, SYSTEM_USER } from '#broker/cluster/config/index.ts';
 import { ClusterContext, FaultInjector } from '#broker/cluster/fault/index.ts';
-import { launchBrokerHost, type BrokerHost } from '#broker/cluster/host/client.ts';
 import { askJetStream } from '#broker/cluster/jetstream/ask-once.ts';
 import { portsIn } from '#broker/cluster/lab/cluster-layout.ts';
 import { Cluster } from '#broker/cluster/lab/cluster.ts';
@@ -16,6 +15,7 @@ import { protocolsOf, type LabListeners } from '#broker/cluster/link/model/liste
 import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import { claimFreeBlock, findFreeBlock } from '#broker/cluster/ports/index.ts';
 import type { PortBlock } from '#broker/cluster/ports/model/port-block.ts';
+import { launchBrokerHost, type BrokerHost } from '#broker/observe/host/launch.ts';
 import { ClusterError } from './cluster-error.ts';
 import type { OpenedProject } from './project-process.ts';
 import { stepDown } from './step-down.ts';

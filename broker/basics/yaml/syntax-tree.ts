@@ -3,4 +3,4 @@
  * text goes through `parse-yaml.ts`, which limits its size and finds duplicate keys in linear time.
  */
 export { isAlias, isCollection, isMap, isNode, isPair, isScalar, isSeq, LineCounter, stringify, visit } from 'yaml';
-export type { Document, Node, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml';
+export type { Document, Pair, Scalar, YAMLMap, YAMLSeq } from 'yaml';

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { RequestContext } from '#basics/errors/server-errors.ts';
 import { openFaultyClient, type ClientPlan, type FaultyClient } from '../fault-client/index.ts';
-import type { BrokerHost } from '../host/client.ts';
+import type { ClusterHost } from '../host/client.ts';
 import { identifyProcess } from '../host/process-identity.ts';
 import { JetStreamApi, type ApiRequest } from '../jetstream/api.ts';
 import { portsIn } from '../lab/cluster-layout.ts';
@@ -37,7 +37,7 @@ const NO_ANSWERS: Answers = { jsz: null, metaRaftz: null, assetRaftz: null, rout
 
 export interface ClusterContextOptions {
   cluster: Cluster;
-  host: BrokerHost;
+  host: ClusterHost & Pick<FaultContext, 'programs'>;
   /**
    * The login of the probes, which send test messages to prove a fault. The probes use another account than the
    * applications, so that applications never see the test messages.

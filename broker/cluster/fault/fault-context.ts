@@ -1,4 +1,3 @@
-import type { ProgramClient } from '#broker/observe/host/program-client.ts';
 import type { ClientPlan, FaultyClient } from '../fault-client/index.ts';
 import type { LabSite } from '../lab/model/lab-shape.ts';
 import type { NodeName } from '../lab/model/node.ts';
@@ -8,6 +7,7 @@ import type { LinkMode, LinkStats } from '../link/index.ts';
 import type { NodeMonitor } from '../monitor/index.ts';
 import type { RaftGroup } from '../raft/model/raft.ts';
 import type { ConsumerReading } from './consumer-reading.ts';
+import type { Trip, TripState } from './model/trip.ts';
 import type { ClientProbe } from './probe/client-probe.ts';
 import type { RouteProbe } from './probe/route-probe.ts';
 
@@ -42,7 +42,12 @@ export interface FaultContext {
   setLinkMode(link: string, mode: LinkMode): Promise<void>;
   linkStats(): Promise<LinkStats[]>;
   /** Sets and ends trips for the user's programs that are connected through the client links. */
-  readonly programs: Pick<ProgramClient, 'names' | 'setTrip' | 'tripState' | 'endTrip'>;
+  readonly programs: {
+    names(): Promise<string[]>;
+    setTrip(id: string, trip: Trip): Promise<void>;
+    tripState(id: string): Promise<TripState>;
+    endTrip(id: string): Promise<TripState>;
+  };
 
   /**
    * Changes the node's stored data. Allowed only while the node has no process.

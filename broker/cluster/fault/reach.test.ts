@@ -35,11 +35,11 @@ test.each(sources)('$file imports no module that can reach outside the lab', ({ 
 test.each(sources.filter(({ file }) => /^(faults|evidence)\//.test(file)))(
   '$file does not import the cluster, its host, its links or its ports',
   ({ text }) => {
-    const folders = [...text.matchAll(/^import (?!type)[^;]*from '\.\.\/\.\.\/([^/']+)/gms)].map(
+    const folders = [...text.matchAll(/^import (?!type)[^;]*from '\.\.\/\.\.\/([^/']+)\/(?!model\/)/gms)].map(
       ([, folder]) => folder,
     );
 
-    expect(folders.filter((folder) => folder !== 'monitor' && folder !== 'wait')).toEqual([]);
+    expect(folders.filter((folder) => folder !== 'monitor')).toEqual([]);
   },
 );
 

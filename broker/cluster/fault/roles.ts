@@ -1,5 +1,4 @@
 import { natsError } from '#basics/errors/nats-errors.ts';
-import { programError } from '#broker/observe/program/model/errors.ts';
 import { labError } from '../lab/model/errors.ts';
 import type { LabSite } from '../lab/model/lab-shape.ts';
 import type { NodeName } from '../lab/model/node.ts';
@@ -83,7 +82,7 @@ export class Roles {
     const known = await this.#context.programs.names();
     const found = [name, `jetlab-experiment-${name}`].find((item) => known.includes(item));
     if (found !== undefined) return found;
-    throw programError('program-unknown', { name, known: known.filter((item) => !item.startsWith('jetlab-')) });
+    throw faultError('program-unknown', { name, known: known.filter((item) => !item.startsWith('jetlab-')) });
   }
 
   #leader(group: RaftGroup): NodeName {

@@ -2,14 +2,10 @@ import type { ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import module from 'node:module';
 import { join } from 'node:path';
-import { setTimeout as delay } from 'node:timers/promises';
 import { Emitter } from '#basics/emitter.ts';
 import { commandError } from '#basics/errors/command-errors.ts';
 import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { forkNode } from '#basics/node/forked/forked-process.ts';
-import { CallClient } from '#broker/observe/host/call-client.ts';
-import { ProgramClient, type Wait } from '#broker/observe/host/program-client.ts';
-import type { ObservedPublish } from '#broker/observe/program/index.ts';
 import { labError } from '../lab/model/errors.ts';
 import type { LogLine } from '../lab/model/node.ts';
 import type { ClientListeners, LinkMode, LinkSpec, LinkStats, PortLogin } from '../link/index.ts';
@@ -20,6 +16,7 @@ import {
   LinkStatsList,
   Spawned,
   systemNow,
+  type AnyRequest,
   type NodeExit,
   type Request,
   type ServerSpec,
@@ -36,15 +33,13 @@ const ANSWER_DEADLINE_MS = 10_000;
 const START_SHARE = 0.8;
 
 /**
- * The host's handle to the broker host. Every promise rejects with `broker-host-gone` when the broker host
- * exits.
+ * The host's handle to the servers and links of the broker host. Every promise rejects with `broker-host-gone` when
+ * the broker host exits.
  */
-export interface BrokerHost {
+export interface ClusterHost {
   readonly pid: number;
-  /** Access to the user's programs that are connected through the client links. */
-  readonly programs: ProgramClient;
-  /** The log of these programs' calls. */
-  readonly calls: CallClient;
+  /** Sends a request for the `Observer`. One that times out, or whose signal aborts, is cancelled. */
+  askObserver(request: AnyRequest, wait?: Wait): Promise<unknown>;
   /**
    * Opens all of these links, or none if one fails.
    *
@@ -63,8 +58,6 @@ export interface BrokerHost {
   /** Calls the listener whenever a link refuses a client. Returns a function that unsubscribes. */
   onRefusal(listener: (refusal: Refusal) => void): () => void;
   linkStats(): Promise<LinkStats[]>;
-  /** Returns what applications publish during the next `forMs` milliseconds, at most 5 s. */
-  hearPublishes(forMs: number): Promise<ObservedPublish[]>;
   spawnServer(spec: ServerSpec): Promise<{ pid: number }>;
   /** @throws JetlabError `unsupported-here` if the platform does not have the signal. */
   signalServer(node: string, how: ServerSignal): Promise<void>;
@@ -87,6 +80,12 @@ export interface BrokerHost {
   close(): Promise<void>;
 }
 
+export interface Wait {
+  /** How long the request may wait in the broker host, beyond the usual time for an answer. */
+  waitsMs?: number;
+  signal?: AbortSignal | undefined;
+}
+
 export interface LaunchOptions {
   /** The file of the forked process: broker/observe/host/main.ts, or its built version. */
   entry: string;
@@ -105,7 +104,7 @@ export interface LaunchOptions {
 }
 
 /** Starts the broker host and waits until it accepts requests. */
-export async function launchBrokerHost(options: LaunchOptions): Promise<BrokerHost> {
+export async function launchClusterHost(options: LaunchOptions): Promise<ClusterHost> {
   mkdirSync(options.logDir, { recursive: true });
   const log = openSync(join(options.logDir, 'broker-host.log'), 'a', 0o600);
   const child = forkNode(options.entry, [options.runFile, String(process.pid), ...(options.temporary ?? [])], {
@@ -115,7 +114,7 @@ export async function launchBrokerHost(options: LaunchOptions): Promise<BrokerHo
     stdio: ['ignore', log, log, 'ipc'],
   });
   closeSync(log);
-  const client = new BrokerHostClient(child, options.answerDeadlineMs ?? ANSWER_DEADLINE_MS);
+  const client = new ClusterHostClient(child, options.answerDeadlineMs ?? ANSWER_DEADLINE_MS);
   await client.ready(options.launchDeadlineMs ?? LAUNCH_DEADLINE_MS);
   if (options.keepsParent === false) {
     child.unref();
@@ -130,9 +129,7 @@ interface Waiting {
   release(): void;
 }
 
-class BrokerHostClient implements BrokerHost {
-  readonly programs = new ProgramClient((request, wait) => this.#ask(request, wait));
-  readonly calls = new CallClient((request) => this.#ask(request));
+class ClusterHostClient implements ClusterHost {
   readonly #child: ChildProcess;
   readonly #answerDeadlineMs: number;
   readonly #waiting = new Map<number, Waiting>();
@@ -200,10 +197,8 @@ class BrokerHostClient implements BrokerHost {
     return LinkStatsList.parse(await this.#ask({ do: 'link-stats' }));
   }
 
-  async hearPublishes(forMs: number): Promise<ObservedPublish[]> {
-    const hearing = await this.programs.hear();
-    await delay(forMs);
-    return (await hearing.end()).filter(({ subject }) => subject !== '');
+  askObserver(request: AnyRequest, wait?: Wait): Promise<unknown> {
+    return this.#send(request, wait);
   }
 
   async spawnServer(spec: ServerSpec): Promise<{ pid: number }> {
@@ -248,8 +243,11 @@ class BrokerHostClient implements BrokerHost {
     await this.#hasEnded.promise.finally(() => clearTimeout(force));
   }
 
-  /** A request that times out, or whose signal aborts, is cancelled. */
-  #ask(request: Request, { waitsMs = 0, signal }: Wait = {}): Promise<unknown> {
+  #ask(request: Request): Promise<unknown> {
+    return this.#send(request);
+  }
+
+  #send(request: AnyRequest, { waitsMs = 0, signal }: Wait = {}): Promise<unknown> {
     if (signal?.aborted) return Promise.reject(commandError('host-disconnected', {}));
     if (this.#goneBecause !== null) {
       return Promise.reject(labError('broker-host-gone', { reason: this.#goneBecause }));

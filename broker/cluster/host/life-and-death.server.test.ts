@@ -7,8 +7,8 @@ import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { z } from 'zod';
+import { launchBrokerHost } from '#broker/observe/host/launch.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
-import { launchBrokerHost } from './client.ts';
 import { endLeftovers } from './leftovers.ts';
 import { identifyProcess } from './process-identity.ts';
 

@@ -1,4 +1,5 @@
-import { ObservedPrograms } from '#broker/observe/program/observed-programs.ts';
+import type { ConnectInfo } from '../link/connect-info.ts';
+import type { Connection } from '../link/connection.ts';
 import {
   Buckets,
   Link,
@@ -11,21 +12,25 @@ import {
 import type { Refusal } from '../link/model/listeners.ts';
 import { SiteTimeouts } from './site-timeouts.ts';
 
+/** Gets each client's connection to a node. */
+export type OnClient = (node: string, connection: Connection, connectInfo: ConnectInfo) => void;
+
 /**
  * Opens the lab's links and keeps them by id. Links are the TCP proxies between servers, and between clients and a
  * server.
  */
 export class OwnedLinks {
-  readonly programs = new ObservedPrograms();
   readonly siteTimeouts = new SiteTimeouts();
   readonly loginPorts = new LoginPorts();
   readonly #links = new Map<string, Link>();
   readonly #lines = new Buckets();
   readonly #onRefusal: (refusal: Refusal) => void;
+  readonly #onClient: OnClient;
   #areClientsBlocked = false;
 
-  constructor(onRefusal: (refusal: Refusal) => void) {
+  constructor(onRefusal: (refusal: Refusal) => void, onClient: OnClient) {
     this.#onRefusal = onRefusal;
+    this.#onClient = onClient;
   }
 
   /**
@@ -86,7 +91,7 @@ export class OwnedLinks {
       lines: this.#lines,
       onClient: (connection, connectInfo) => {
         connection.relayed = this.loginPorts.behind(connection.dialed);
-        this.programs.add(node, connection, connectInfo);
+        this.#onClient(node, connection, connectInfo);
       },
       onRefusal: this.#onRefusal,
     });

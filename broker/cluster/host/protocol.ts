@@ -1,10 +1,4 @@
 import { z } from 'zod';
-import type { ActivityQuery } from '#broker/observe/call/model/activity.ts';
-import { CallQuery, LogSettings, StreamSubjects } from '#broker/observe/call/model/call-log.ts';
-import type { FlowQuery } from '#broker/observe/flow/model/flows.ts';
-import { DebugMode, RepeatedMessage } from '#broker/observe/program/model/debug.ts';
-import type { ListQuestion, TraceQuestion } from '#broker/observe/trace/model/question.ts';
-import { ProgramName, Trip } from '../fault/model/trip.ts';
 import { NODE_NAME } from '../lab/model/node-name.ts';
 import type { PortLogin } from '../link/index.ts';
 import { ClientProtocol, Refusal } from '../link/model/listeners.ts';
@@ -80,35 +74,6 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('set-login-ports'), logins: z.array(z.custom<PortLogin>()) }),
   z.object({ do: z.literal('set-clients-blocked'), isBlocked: z.boolean() }),
   z.object({ do: z.literal('link-stats') }),
-  z.object({ do: z.literal('hear'), id: z.string() }),
-  z.object({ do: z.literal('end-hearing'), id: z.string() }),
-  z.object({ do: z.literal('configure-log'), settings: LogSettings }),
-  z.object({ do: z.literal('note-streams'), streams: z.array(StreamSubjects).readonly() }),
-  z.object({ do: z.literal('note-ack-waits'), stream: z.string(), name: z.string(), waitsMs: z.array(z.number()) }),
-  z.object({ do: z.literal('calls'), query: CallQuery }),
-  z.object({ do: z.literal('call'), id: z.number() }),
-  z.object({ do: z.literal('log-overview') }),
-  z.object({
-    do: z.literal('follow'),
-    followed: z.object({ mark: z.string().min(1), account: z.string() }).nullable(),
-  }),
-  z.object({ do: z.literal('trace'), question: z.custom<TraceQuestion>() }),
-  z.object({ do: z.literal('traces'), question: z.custom<ListQuestion>() }),
-  z.object({ do: z.literal('activity'), query: z.custom<ActivityQuery>() }),
-  z.object({ do: z.literal('flows'), query: z.custom<FlowQuery>() }),
-  z.object({ do: z.literal('used-subjects'), program: z.string() }),
-  z.object({ do: z.literal('rename-program'), program: z.string(), name: ProgramName }),
-  z.object({ do: z.literal('watch-programs'), watch: z.enum(['none', 'counts', 'ledger']) }),
-  z.object({ do: z.literal('set-groups'), groups: z.array(z.tuple([pid, z.string().nullable()])) }),
-  z.object({ do: z.literal('set-debugged'), modes: z.array(z.tuple([z.string(), DebugMode])) }),
-  z.object({ do: z.literal('debugged') }),
-  z.object({ do: z.literal('deliver-again'), call: z.number(), stored: RepeatedMessage.nullable() }),
-  z.object({ do: z.literal('programs') }),
-  z.object({ do: z.literal('program-names') }),
-  z.object({ do: z.literal('ledger'), from: z.number() }),
-  z.object({ do: z.literal('set-trip'), id: z.string(), trip: Trip }),
-  z.object({ do: z.literal('trip-state'), id: z.string() }),
-  z.object({ do: z.literal('end-trip'), id: z.string() }),
   z.object({ do: z.literal('spawn-server'), spec: ServerSpec }),
   z.object({
     do: z.literal('signal-server'),
@@ -126,6 +91,10 @@ export const Request = z.discriminatedUnion('do', [
 ]);
 export type Request = z.infer<typeof Request>;
 
+/** One of the requests above, or one that the broker host passes on to its `Observer`. */
+const AnyRequest = z.looseObject({ do: z.string() });
+export type AnyRequest = z.infer<typeof AnyRequest>;
+
 /** Milliseconds on a clock that all processes of the machine share, and that nobody can set. */
 export const systemNow = (): number => Number(process.hrtime.bigint() / 1_000_000n);
 
@@ -133,13 +102,13 @@ export const systemNow = (): number => Number(process.hrtime.bigint() / 1_000_00
 const ALWAYS_DONE = /^(?:close|end-|unfollow-|note-|set-groups|watch-programs|configure-log)/;
 
 /** Whether the broker host leaves a request undone once the host has stopped waiting for it. */
-export function isCancellable(request: Request): boolean {
+export function isCancellable(request: AnyRequest): boolean {
   return !ALWAYS_DONE.test(request.do);
 }
 
 export const ToBrokerHost = z.discriminatedUnion('t', [
   /** `startBy` is a time of `systemNow`. */
-  z.object({ t: z.literal('ask'), id: z.number().int(), request: Request, startBy: z.number() }),
+  z.object({ t: z.literal('ask'), id: z.number().int(), request: AnyRequest, startBy: z.number() }),
   z.object({ t: z.literal('cancel'), id: z.number().int() }),
 ]);
 export type ToBrokerHost = z.infer<typeof ToBrokerHost>;
@@ -154,10 +123,6 @@ export const LinkStatsList = z.array(
     bytesDown: z.number(),
     refused: z.number().int(),
   }),
-);
-
-export const ObservedPublishes = z.array(
-  z.object({ link: z.string(), port: z.number(), subject: z.string(), messages: z.number(), bytes: z.number() }),
 );
 
 export const Spawned = z.object({ pid });

@@ -46,66 +46,6 @@ export class RequestHandler {
         return null;
       case 'link-stats':
         return links.stats();
-      case 'hear':
-        return links.programs.hear(request.id);
-      case 'end-hearing':
-        return links.programs.endHearing(request.id);
-      case 'configure-log':
-        links.programs.configure(request.settings);
-        return null;
-      case 'note-streams':
-        links.programs.calls.noteStreams(request.streams);
-        return null;
-      case 'note-ack-waits':
-        links.programs.calls.noteAckWaits(request.stream, request.name, request.waitsMs);
-        return null;
-      case 'calls':
-        return links.programs.calls.page(request.query);
-      case 'call':
-        return links.programs.calls.detail(request.id);
-      case 'log-overview':
-        return links.programs.calls.overview();
-      case 'follow':
-        links.programs.follow(request.followed);
-        return null;
-      case 'trace':
-        return links.programs.calls.trace(request.question);
-      case 'traces':
-        return links.programs.calls.traces(request.question);
-      case 'activity':
-        return links.programs.calls.activity(request.query);
-      case 'flows':
-        return links.programs.calls.flows(request.query);
-      case 'used-subjects':
-        return links.programs.calls.usedSubjects(request.program);
-      case 'rename-program':
-        return links.programs.rename(request.program, request.name);
-      case 'watch-programs':
-        links.programs.watch(request.watch);
-        return null;
-      case 'set-groups':
-        links.programs.setGroups(request.groups);
-        return null;
-      case 'set-debugged':
-        links.programs.setDebugged(request.modes);
-        return null;
-      case 'debugged':
-        return links.programs.debugged();
-      case 'deliver-again':
-        return links.programs.deliverAgain(request.call, request.stored, cancelled);
-      case 'programs':
-        return links.programs.programs();
-      case 'program-names':
-        return links.programs.names();
-      case 'ledger':
-        return links.programs.ledger(request.from);
-      case 'set-trip':
-        links.programs.setTrip(request.id, request.trip);
-        return null;
-      case 'trip-state':
-        return links.programs.tripState(request.id);
-      case 'end-trip':
-        return links.programs.endTrip(request.id);
       case 'spawn-server': {
         links.siteTimeouts.setPaused(request.spec.node, false);
         const spawned = await servers.spawn(request.spec);

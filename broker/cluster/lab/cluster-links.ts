@@ -1,4 +1,4 @@
-import type { BrokerHost } from '../host/client.ts';
+import type { ClusterHost } from '../host/client.ts';
 import type { LinkSpec } from '../link/index.ts';
 import { routeLinksOf, siteLinksOf } from '../ports/model/port-block.ts';
 import { clientListeners } from './client-listeners.ts';
@@ -8,14 +8,14 @@ import { SerialQueue } from './serial-queue.ts';
 
 /** Opens and closes the links of a cluster in the broker host. */
 export class ClusterLinks {
-  readonly #host: BrokerHost;
+  readonly #host: ClusterHost;
   readonly #config: ClusterConfig;
   readonly #layout: () => ClusterLayout;
   /** Keeps a stop from closing the links while a start is still opening them. */
   readonly #changes = new SerialQueue();
   #isOpen = false;
 
-  constructor(host: BrokerHost, config: ClusterConfig, layout: () => ClusterLayout) {
+  constructor(host: ClusterHost, config: ClusterConfig, layout: () => ClusterLayout) {
     this.#host = host;
     this.#config = config;
     this.#layout = layout;

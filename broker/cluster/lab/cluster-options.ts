@@ -1,7 +1,7 @@
 import type { Guests } from '../access/model/guests.ts';
 import type { AccountExtras, LabAccess } from '../access/model/lab-access.ts';
 import type { LabSecrets } from '../config/index.ts';
-import type { BrokerHost } from '../host/client.ts';
+import type { ClusterHost } from '../host/client.ts';
 import type { LabListeners } from '../link/model/listeners.ts';
 import type { PortBlock } from '../ports/model/port-block.ts';
 import type { LabSite } from './model/lab-shape.ts';
@@ -24,7 +24,7 @@ export interface ClusterOptions {
   block: PortBlock;
   /** The nats-server binary for all nodes, or a function that returns the binary each time a node starts. */
   program: Pick<ServerProgram, 'path'> | ((node: NodeName) => Pick<ServerProgram, 'path'>);
-  host: BrokerHost;
+  host: ClusterHost;
   secrets: LabSecrets;
   timings?: Partial<ClusterTimings>;
   /** Subject mappings and users in the configuration of the servers. */

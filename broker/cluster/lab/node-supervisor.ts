@@ -1,5 +1,5 @@
 import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
-import type { BrokerHost } from '../host/client.ts';
+import type { ClusterHost } from '../host/client.ts';
 import { NodeMonitor } from '../monitor/index.ts';
 import { isPortFree } from '../ports/index.ts';
 import type { ServerSignal } from '../server/server-signal.ts';
@@ -26,7 +26,7 @@ export interface NodeSupervisorOptions {
   monitorPath: string;
   dir: string;
   isClustered: boolean;
-  host: BrokerHost;
+  host: ClusterHost;
   timings: ClusterTimings;
   /** Opens the node's links, unless they are open. */
   openLinks(): Promise<void>;

@@ -1,4 +1,3 @@
-import type { Request } from '#broker/cluster/host/protocol.ts';
 import type { ActivityQuery, StreamActivity } from '../call/model/activity.ts';
 import type { CallPage, CallQuery, LogOverview, LogSettings, StreamSubjects } from '../call/model/call-log.ts';
 import type { CallDetail } from '../call/model/call.ts';
@@ -6,6 +5,7 @@ import type { UsedSubjects } from '../call/model/used-subjects.ts';
 import type { FlowQuery, ProgramFlows } from '../flow/model/flows.ts';
 import type { ListQuestion, TraceQuestion } from '../trace/model/question.ts';
 import type { SpanTree, TraceList } from '../trace/model/trace.ts';
+import type { Request } from './requests.ts';
 
 /** Lets the host read the call log. The answers are not validated: they are many, and come from Jetlab's own process. */
 export class CallClient {

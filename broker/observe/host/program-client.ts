@@ -1,23 +1,19 @@
 import { randomUUID } from 'node:crypto';
+import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { TripState, type Trip } from '#broker/cluster/fault/model/trip.ts';
-import { ObservedPublishes, type Request } from '#broker/cluster/host/protocol.ts';
+import type { Wait } from '#broker/cluster/host/client.ts';
 import type { ObservedPublish } from '../program/index.ts';
 import { Debugged, NEXT_PULL_MS, type DebugMode, type RepeatedMessage } from '../program/model/debug.ts';
 import type { Ledger } from '../program/model/ledger.ts';
 import { Program } from '../program/model/program.ts';
 import type { NamedGroup } from '../program/process-names.ts';
+import { ObservedPublishes, type Request } from './requests.ts';
 
 /** Both methods return the publishes since the last call. */
 export interface PublishCounts {
   take(): Promise<ObservedPublish[]>;
   end(): Promise<ObservedPublish[]>;
-}
-
-export interface Wait {
-  /** How long the request may wait in the broker host, beyond the usual time for an answer. */
-  waitsMs?: number;
-  signal?: AbortSignal | undefined;
 }
 
 type Ask = (request: Request, wait?: Wait) => Promise<unknown>;
@@ -54,6 +50,13 @@ export class ProgramClient {
     const counts = async (request: Request) => ObservedPublishes.parse(await this.#ask(request));
     await this.#ask({ do: 'hear', id });
     return { take: () => counts({ do: 'hear', id }), end: () => counts({ do: 'end-hearing', id }) };
+  }
+
+  /** Returns what applications publish during the next `forMs` milliseconds, at most 5 s. */
+  async hearFor(forMs: number): Promise<ObservedPublish[]> {
+    const hearing = await this.hear();
+    await delay(forMs);
+    return (await hearing.end()).filter(({ subject }) => subject !== '');
   }
 
   /** Returns the programs that are being watched. */

@@ -1,6 +1,13 @@
 import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
+  'program-unknown': (d: { name: string; known: string[] }) => ({
+    message: `No program with the name ${d.name} has connected to the lab.`,
+    help:
+      d.known.length === 0
+        ? 'Start it first. Jetlab knows a program by the name of its connection, and cannot read connections that use TLS.'
+        : `The lab knows ${d.known.slice(0, 10).join(', ')}. A program has the name that it gives its connection.`,
+  }),
   'recovery-impossible': (d: { stream: string; reason: string }) => ({
     message: `${d.stream}: ${d.reason}.`,
     help: '`jetlab recovery list` shows the streams with a copy in another region. `jetlab resize regions` gives the lab two.',

@@ -116,7 +116,7 @@ export class LabRun implements TargetSession {
    * then.
    */
   get hearPublishes(): TargetSession['hearPublishes'] {
-    return this.cluster.access.encryption === 'none' ? (forMs) => this.host.hearPublishes(forMs) : null;
+    return this.cluster.access.encryption === 'none' ? (forMs) => this.host.programs.hearFor(forMs) : null;
   }
 
   async countPublishes(): Promise<PublishCounts | null> {

@@ -3,8 +3,8 @@ import type { Command } from 'commander';
 import { commandError } from '#basics/errors/command-errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { formatLength } from '#basics/text/elapsed.ts';
+import { faultError } from '#broker/cluster/fault/model/fault-errors.ts';
 import { awaitVerdict, VERDICT_TIMEOUT_MS } from '#broker/observe/program/index.ts';
-import { programError } from '#broker/observe/program/model/errors.ts';
 import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
 import { DEFAULT_PATIENCE_MS } from '#broker/observe/verdict/model/evidence.ts';
 import { millis } from '#cli/arguments.ts';
@@ -107,5 +107,5 @@ async function requireWatched(name: string, { host }: Lab): Promise<void> {
   clearTimeout(timer);
   stop();
   const known = all.map((program) => program.name);
-  if (!known.includes(name)) throw programError('program-unknown', { name, known });
+  if (!known.includes(name)) throw faultError('program-unknown', { name, known });
 }

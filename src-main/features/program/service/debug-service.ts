@@ -1,7 +1,7 @@
+import { faultError } from '#broker/cluster/fault/model/fault-errors.ts';
 import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { CallDetail } from '#broker/observe/call/model/call.ts';
 import type { Debugged, DebugMode, RepeatedMessage } from '#broker/observe/program/model/debug.ts';
-import { programError } from '#broker/observe/program/model/errors.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';
 import { polled } from '#platform/rpc/polled.ts';
@@ -99,7 +99,7 @@ export class DebugService implements Disposable {
   /** @throws JetlabError `program-unknown` */
   async #requireKnown(name: string): Promise<void> {
     const known = [...new Set([...this.#parts.named(), ...(await this.#parts.lab.run.host.programs.names())])];
-    if (!known.includes(name)) throw programError('program-unknown', { name, known });
+    if (!known.includes(name)) throw faultError('program-unknown', { name, known });
   }
 
   async #deliverAgain(id: number, { actor, gone }: Caller): Promise<number> {

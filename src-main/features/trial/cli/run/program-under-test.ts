@@ -1,6 +1,6 @@
 import type { JetlabError } from '#basics/errors/errors.ts';
 import { formatLength } from '#basics/text/elapsed.ts';
-import { programError } from '#broker/observe/program/model/errors.ts';
+import { faultError } from '#broker/cluster/fault/model/fault-errors.ts';
 import type { Counts, WatchedProgram } from '#broker/observe/program/model/program.ts';
 import type { Mistake } from '#broker/observe/verdict/model/verdict.ts';
 import { clientUrls } from '#features/cluster/model/client-urls.ts';
@@ -101,7 +101,7 @@ export class ProgramUnderTest {
     this.#command = command;
     this.#others = new Set(view.programs.flatMap(({ name, nodes }) => (nodes.length > 0 ? [name] : [])));
     if (client === null) return;
-    if (!this.#others.has(client)) throw programError('program-unknown', { name: client, known: [...this.#others] });
+    if (!this.#others.has(client)) throw faultError('program-unknown', { name: client, known: [...this.#others] });
     this.#names.add(client);
   }
 
