@@ -1,4 +1,5 @@
 import type { Frame } from '#broker/cluster/link/index.ts';
+import { Share } from './call-buffer.ts';
 import { Clock } from './clock.ts';
 import { Followed } from './followed.ts';
 import { DEFAULT_LOG_MB, type LogSettings } from './model/call-log.ts';
@@ -6,7 +7,6 @@ import type { Outcome } from './model/call.ts';
 import { OpenCalls } from './open-calls.ts';
 import { kindOf, type Operation } from './operations.ts';
 import { CallRecord, type Client } from './record.ts';
-import { Share } from './share.ts';
 
 /** The most programs with shares of their own. Some programs use a new name for each connection. */
 const MAX_PROGRAMS = 200;

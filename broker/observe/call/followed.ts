@@ -1,7 +1,7 @@
 import type { Frame } from '#broker/cluster/link/index.ts';
+import { Share } from './call-buffer.ts';
 import { remember } from './open-calls.ts';
 import type { CallRecord } from './record.ts';
-import { Share } from './share.ts';
 
 const [MAX_BYTES, MAX_SUBJECTS] = [4 * 1024 ** 2, 10_000];
 

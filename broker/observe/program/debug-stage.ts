@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Frame } from '#broker/cluster/link/index.ts';
+import { framesOf, replyOf } from '../call/call-buffer.ts';
 import type { CallRecord } from '../call/record.ts';
-import { framesOf, replyOf } from '../call/share.ts';
 import { DEBUG_BUFFER_BYTES, DEBUG_LIMIT_MS, type DebugMode } from './model/debug.ts';
 import type { TapParts } from './tap-parts.ts';
 

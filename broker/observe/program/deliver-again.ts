@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { readAckSubject } from '#basics/nats/ack-subject.ts';
+import { framesOf, replyOf } from '../call/call-buffer.ts';
 import { KEPT_BYTES } from '../call/model/call.ts';
 import type { CallRecord, Consumer } from '../call/record.ts';
-import { framesOf, replyOf } from '../call/share.ts';
 import { NEXT_PULL_MS, type RepeatedMessage } from './model/debug.ts';
 import { programError } from './model/errors.ts';
 import type { Repeat } from './repeat-stage.ts';

@@ -1,7 +1,7 @@
 import type { Frame } from '#broker/cluster/link/index.ts';
+import { framesOf, replyOf } from '../call/call-buffer.ts';
 import { ownSubjectOf } from '../call/read/subjects.ts';
 import type { CallRecord } from '../call/record.ts';
-import { framesOf, replyOf } from '../call/share.ts';
 import { idIn, printOf } from './hash.ts';
 import { marksOf } from './marks.ts';
 import type { BatchPart, Sent } from './model/ledger.ts';

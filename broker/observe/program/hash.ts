@@ -1,5 +1,5 @@
+import { tailOf } from '../call/call-buffer.ts';
 import { KEPT_BYTES } from '../call/model/call.ts';
-import { tailOf } from '../call/share.ts';
 
 const MESSAGE_ID = /\r\nNats-Msg-Id:[ \t]*([^\r\n]*)/;
 /**

@@ -1,7 +1,7 @@
 import type { Frame, FrameAction } from '#broker/cluster/link/index.ts';
+import { framesOf } from '../call/call-buffer.ts';
 import { frameOf } from '../call/read/call-reader.ts';
 import type { CallRecord } from '../call/record.ts';
-import { framesOf } from '../call/share.ts';
 import { idIn } from './hash.ts';
 import { isPublish } from './ledger-entries.ts';
 import { refusalOf } from './refusal.ts';

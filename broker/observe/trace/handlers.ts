@@ -1,7 +1,7 @@
+import { framesOf } from '../call/call-buffer.ts';
 import { kindOf } from '../call/operations.ts';
 import { targetOf } from '../call/query/describe-call.ts';
 import type { CallRecord, Client } from '../call/record.ts';
-import { framesOf } from '../call/share.ts';
 import { countBefore } from '../correlation/model/block-index.ts';
 import { Causes, type Cause } from '../correlation/model/causes.ts';
 import { NO_IDS, readIds, type Ids } from '../correlation/model/ids.ts';

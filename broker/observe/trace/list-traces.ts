@@ -1,8 +1,8 @@
+import { placeOfMessage } from '../call/call-buffer.ts';
 import { isProblem } from '../call/model/call.ts';
 import { levelOf } from '../call/query/describe-call.ts';
 import { visitInTurns } from '../call/query/in-turns.ts';
 import type { CallRecord } from '../call/record.ts';
-import { placeOfMessage } from '../call/share.ts';
 import { shapeOf } from '../program/model/ledger.ts';
 import { grow, type Grown } from './grow.ts';
 import { incidentsOf } from './model/incidents.ts';

@@ -1,7 +1,7 @@
+import { placeOfMessage, tailOf } from '../call/call-buffer.ts';
 import { KEPT_BYTES } from '../call/model/call.ts';
 import { headerIn } from '../call/read/wire.ts';
 import type { CallRecord } from '../call/record.ts';
-import { placeOfMessage, tailOf } from '../call/share.ts';
 import type { StoredCopy } from './model/facts.ts';
 
 /** A message as the log has kept it. Headers and payload have one character for each byte. */

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { DesignId } from '#features/design/model/design.ts';
 import { command } from '#platform/protocol/contract.ts';
-import { Element, NamedGesture } from './model/named-gesture.ts';
+import { Element, NamedGesture } from './model/gesture/named-gesture.ts';
 
 /** The contract for drawing a saved design, which lessons use. */
 export const canvas = {

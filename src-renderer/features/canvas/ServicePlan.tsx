@@ -1,10 +1,10 @@
 import { useRef, type ReactNode } from 'react';
+import { describeService } from '#features/canvas/model/arrange.ts';
 import { canvasOf } from '#features/canvas/model/canvas-of.ts';
-import { describeLine, linesOf } from '#features/canvas/model/lines.ts';
-import { removeLines } from '#features/canvas/model/remove.ts';
-import { renameBox } from '#features/canvas/model/rename.ts';
+import { describeLine, linesOf } from '#features/canvas/model/gesture/lines.ts';
+import { removeLines } from '#features/canvas/model/gesture/remove.ts';
+import { renameBox } from '#features/canvas/model/gesture/rename.ts';
 import type { PlannedService } from '#features/design/model/document.ts';
-import { describeService } from '#features/design/model/system/arrange.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { GonePlan } from '#renderer/features/design/inspector/GonePlan.tsx';
 import styles from '#renderer/features/design/inspector/inspector.module.css';

@@ -1,5 +1,5 @@
-import type { Canvas } from '#features/design/model/gesture/gesture.ts';
 import { listed } from '#features/design/model/system/cards.ts';
+import type { Canvas } from '#features/design/model/wiring/offer.ts';
 import type { BalanceRow, Loss } from '#features/play/model/balance.ts';
 import { cureOf } from '#features/play/model/cure.ts';
 import type { PlayStatus } from '#features/play/model/status.ts';

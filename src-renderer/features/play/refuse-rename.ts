@@ -1,6 +1,6 @@
-import type { Outcome } from '#features/design/model/gesture/gesture.ts';
-import { refuse } from '#features/design/model/gesture/outcome.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import { refuse } from '#features/design/model/wiring/make-offer.ts';
+import type { Outcome } from '#features/design/model/wiring/offer.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { isPlaying, usePlay } from './play-state.ts';
 

@@ -1,5 +1,5 @@
-import type { Line } from '#features/design/model/gesture/gesture.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import type { Line } from '#features/design/model/wiring/offer.ts';
 import type { BalanceRow, Through } from '#features/play/model/balance.ts';
 
 /** Whether this many waiting messages should be marked as a backlog. A few are always in transit. */

@@ -1,10 +1,10 @@
 import { crc32 } from 'node:zlib';
 import { subjectMatches } from '#basics/subject/subject.ts';
+import { framesOf, replyOf } from '../call-buffer.ts';
 import { missingUntil, type CallLog } from '../call-log.ts';
 import type { StreamSubjects } from '../model/call-log.ts';
 import { RECEIVED_WITHIN_MS } from '../model/call.ts';
 import type { CallRecord, Client } from '../record.ts';
-import { framesOf, replyOf } from '../share.ts';
 import { visitInTurns } from './in-turns.ts';
 
 /** A link can delay a message for this long, so a publish can still turn out to be received. */

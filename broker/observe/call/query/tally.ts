@@ -1,9 +1,9 @@
 import { TIMELY_MS } from '../../program/model/ledger.ts';
+import { framesOf } from '../call-buffer.ts';
 import type { CallMistakeKind } from '../model/call-log.ts';
 import { kindOf } from '../operations.ts';
 import { headerIn } from '../read/wire.ts';
 import type { CallRecord } from '../record.ts';
-import { framesOf } from '../share.ts';
 import { describeCall, targetOf } from './describe-call.ts';
 import type { Found } from './mistake-words.ts';
 

@@ -1,11 +1,11 @@
 import { subjectMatches } from '#basics/subject/subject.ts';
+import { framesOf } from '../call-buffer.ts';
 import type { CallLog } from '../call-log.ts';
 import type { CallFilter } from '../model/call-log.ts';
 import { isProblem } from '../model/call.ts';
 import { kindOf } from '../operations.ts';
 import { ownSubjectOf } from '../read/subjects.ts';
 import type { CallRecord } from '../record.ts';
-import { framesOf } from '../share.ts';
 import { describeCall, levelOf } from './describe-call.ts';
 import { visitInTurns } from './in-turns.ts';
 

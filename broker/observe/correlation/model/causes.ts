@@ -1,6 +1,6 @@
 import { countBefore } from './block-index.ts';
-import { Habit, MIN_SAMPLES } from './habit.ts';
 import { formOf, keyOf, placeOf, type Place } from './ids.ts';
+import { Habit, MIN_SAMPLES } from './output-stats.ts';
 import { turnOf } from './turns.ts';
 import { endOf, isOpenAt, nearest, Work, type Input, type Match, type Output } from './work.ts';
 

@@ -1,4 +1,4 @@
-import type { Habit } from './habit.ts';
+import type { Habit } from './output-stats.ts';
 import { isOpenAt, type Input, type Match, type Output, type Work } from './work.ts';
 
 /** So many earlier holders of an id are checked for an output each. */

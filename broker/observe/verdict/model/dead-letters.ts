@@ -1,5 +1,5 @@
-import type { Book, Entry } from './books.ts';
 import type { Tally } from './tally.ts';
+import type { Book, Entry } from './work-records.ts';
 
 /**
  * For an input whose result is missing from `stream`, returns whether the worker has set the input aside. "Set aside"

@@ -1,9 +1,9 @@
 import { isSettled, shapeOf, wasFine, type Delivery, type Sent } from '../../program/model/ledger.ts';
-import type { Books } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import { addLost, contentOf } from './judge-work.ts';
 import { between, redeliveriesOf, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
+import type { Books } from './work-records.ts';
 
 const MAY_BE_NEW = 'whether it was new: it had the Nats-Msg-Id of an earlier message, and another subject or payload';
 

@@ -1,8 +1,8 @@
 import { isKeyWrite, type Sent } from '../../program/model/ledger.ts';
-import type { Books } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import type { Tally } from './tally.ts';
 import type { Lease } from './verdict.ts';
+import type { Books } from './work-records.ts';
 
 const MAX_LEASES = 20;
 

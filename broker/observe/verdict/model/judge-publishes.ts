@@ -11,13 +11,13 @@ import {
   type Sent,
   type Delivery,
 } from '../../program/model/ledger.ts';
-import type { Books, Result } from './books.ts';
 import { changedRetryFinder, MAY_BE_RETRIED } from './changed-retries.ts';
 import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
 import { addLost, isReplaced } from './judge-work.ts';
 import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
+import type { Books, Result } from './work-records.ts';
 
 /** The longest time that a message published without a reply subject takes to reach its stream. */
 const IN_TRANSIT_MS = 2_000;

@@ -9,12 +9,12 @@ import {
   wasFine,
   type Sent,
 } from '../../program/model/ledger.ts';
-import { combinedOf, countBySubject, type Book, type Books, type Entry, type Output } from './books.ts';
 import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
 import type { ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
 import type { Tally } from './tally.ts';
+import { combinedOf, countBySubject, type Book, type Books, type Entry, type Output } from './work-records.ts';
 
 const UNTIED = 'which results are theirs: the program handles several at once, and its results repeat no id of theirs';
 const TOO_MANY_IDS = 'which results are theirs: one result has more ids of inputs than Jetlab reads';

@@ -2,7 +2,6 @@ import { formatCount } from '#basics/text/count.ts';
 import { isSettled, LEDGER_LENGTH, type Sent } from '../../program/model/ledger.ts';
 import { alternatingOf } from './alternating.ts';
 import { resolveBatches } from './batches.ts';
-import { booksOf } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import { deliveriesOf, judgeDeliveries } from './judge-deliveries.ts';
 import { judgeIds } from './judge-ids.ts';
@@ -14,6 +13,7 @@ import { joinRecreatedConsumers } from './recreated-consumers.ts';
 import { Tally } from './tally.ts';
 import { keysChangedAgain } from './unacked-updates.ts';
 import type { DoneInput, ProgramVerdict } from './verdict.ts';
+import { booksOf } from './work-records.ts';
 import { workOf } from './work-summary.ts';
 
 /** A publish that gets no response within this time counts as troubled (see `isTroubled`). */

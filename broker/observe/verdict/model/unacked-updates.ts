@@ -1,8 +1,8 @@
 import { isKeyWrite, isSettled, type Sent } from '../../program/model/ledger.ts';
-import type { Books } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import { contentOf } from './judge-work.ts';
 import type { Message } from './messages.ts';
+import type { Books } from './work-records.ts';
 
 const MAX_KEYS = 20;
 

@@ -1,7 +1,7 @@
 import { isKeyWrite, isObjectChunk, isObjectWrite, wasFine } from '../../program/model/ledger.ts';
-import type { Book, Entry, Output } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import type { ResultMatch } from './match-results.ts';
+import type { Book, Entry, Output } from './work-records.ts';
 
 /*
  * If a worker's inputs get different numbers of results, an input with few results proves nothing: it may need no more,

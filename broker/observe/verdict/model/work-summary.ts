@@ -1,9 +1,9 @@
 import type { Delivery } from '../../program/model/ledger.ts';
-import { combinedOf, countBySubject, type Book, type Entry } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import type { ResultMatch } from './match-results.ts';
 import { countUnsure } from './unsure-inputs.ts';
 import type { Work } from './verdict.ts';
+import { combinedOf, countBySubject, type Book, type Entry } from './work-records.ts';
 
 /** Summarizes one program's inputs and results for one consumer in the judged period. */
 export function workOf(book: Book, evidence: Evidence): Work {

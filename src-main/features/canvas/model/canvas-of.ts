@@ -1,6 +1,6 @@
 import type { Design } from '#features/design/model/document.ts';
-import type { Canvas } from '#features/design/model/gesture/gesture.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
+import type { Canvas } from '#features/design/model/wiring/offer.ts';
 
 let last: Canvas | null = null;
 

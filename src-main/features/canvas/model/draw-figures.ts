@@ -1,6 +1,5 @@
 import { formatCount } from '#basics/text/count.ts';
 import { formatLength } from '#basics/text/elapsed.ts';
-import type { Line } from '#features/design/model/gesture/gesture.ts';
 import {
   rateText,
   round,
@@ -16,6 +15,7 @@ import { words } from '#features/design/model/system/lettering.ts';
 import type { Palette } from '#features/design/model/system/palette.ts';
 import { shape, type Shape } from '#features/design/model/system/shape.ts';
 import { kindAndName } from '#features/design/model/system/system.ts';
+import type { Line } from '#features/design/model/wiring/offer.ts';
 
 /** A backlog of more messages than this is marked even while it does not grow. A few are always in transit. */
 const MIN_BACKLOG = 20;

@@ -1,7 +1,7 @@
 import { subscriberName, type Design, type MapArrangement, type Subscriber } from '#features/design/model/document.ts';
 import { withPatch } from '#features/design/model/edit/items.ts';
-import { consumerNameFor } from '#features/design/model/gesture/new-items.ts';
-import { withSubjects } from '#features/design/model/gesture/outcome.ts';
+import { withSubjects } from '#features/design/model/wiring/make-offer.ts';
+import { consumerNameFor } from '#features/design/model/wiring/new-items.ts';
 
 /**
  * Renames elements in `design.map`, which holds the positions and groups of the boxes. `follow` returns an element's

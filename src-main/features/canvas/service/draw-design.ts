@@ -1,14 +1,14 @@
 import { commandError } from '#basics/errors/command-errors.ts';
 import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { Design } from '#features/design/model/document.ts';
-import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
 import { printChanged } from '#features/design/model/text/keep-lines.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
+import type { Line } from '#features/design/model/wiring/offer.ts';
 import type { DesignFiles } from '#features/design/service/design-files.ts';
-import { linesOf } from '../model/lines.ts';
-import type { NamedGesture } from '../model/named-gesture.ts';
-import { withGesture } from '../model/with-gesture.ts';
+import { linesOf } from '../model/gesture/lines.ts';
+import type { NamedGesture } from '../model/gesture/named-gesture.ts';
+import { withGesture } from '../model/gesture/with-gesture.ts';
 
 /**
  * Applies edits made on the canvas (gestures) to a design's file. Changes only the text lines that the edits affect.

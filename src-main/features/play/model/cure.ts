@@ -1,10 +1,10 @@
 import { consumerName, type Design } from '#features/design/model/document.ts';
 import { environmentOn, ownValues, withValues, type Configured } from '#features/design/model/environment.ts';
-import { checkAssets } from '#features/design/model/gesture/assets.ts';
-import { readThroughConsumer } from '#features/design/model/gesture/cures.ts';
-import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
-import { only } from '#features/design/model/gesture/outcome.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import { checkAssets } from '#features/design/model/wiring/assets.ts';
+import { readThroughConsumer } from '#features/design/model/wiring/cures.ts';
+import { only } from '#features/design/model/wiring/make-offer.ts';
+import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
 import type { BalanceRow, Cure, Loss } from './balance.ts';
 
 /** The edit that prevents a loss. `null` if there is none, or if the design has it already. */

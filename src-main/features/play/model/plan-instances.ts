@@ -6,11 +6,11 @@ import {
 } from '#features/design/model/document.ts';
 import { withReaders } from '#features/design/model/edit/service-uses.ts';
 import { instanceTokens, Ways } from '#features/design/model/flow/handlers.ts';
-import { freeConsumerName } from '#features/design/model/gesture/new-items.ts';
-import { withFilters } from '#features/design/model/gesture/patterns.ts';
 import { sampleValue } from '#features/design/model/placeholder.ts';
 import { consumerPath, readersOf } from '#features/design/model/system/consumer-readers.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
+import { freeConsumerName } from '#features/design/model/wiring/new-items.ts';
+import { withFilters } from '#features/design/model/wiring/patterns.ts';
 import type { PlanLine } from './plan.ts';
 import { MAX_INSTANCES } from './status.ts';
 

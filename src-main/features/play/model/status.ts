@@ -1,8 +1,8 @@
 import { z } from 'zod';
 import { ErrorValue } from '#basics/errors/error-value.ts';
 import { TraceStart } from '#broker/observe/trace/model/trace.ts';
-import { Element } from '#features/canvas/model/named-gesture.ts';
-import type { Line } from '#features/design/model/gesture/gesture.ts';
+import { Element } from '#features/canvas/model/gesture/named-gesture.ts';
+import type { Line } from '#features/design/model/wiring/offer.ts';
 import { BalanceRow } from './balance.ts';
 import { PlayTimes } from './times.ts';
 

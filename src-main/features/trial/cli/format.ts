@@ -13,7 +13,7 @@ import {
   summaryOf,
 } from '../model/format-report.ts';
 import type { SituationResult, TrialReport } from '../model/report.ts';
-import type { TrialPlan } from './run/plan.ts';
+import type { TrialPlan } from '../service/run/plan.ts';
 
 /** Formats the report of `jetlab try`: the table of situations, each mistake with its fix, and the result. */
 export function reportLines(report: TrialReport, style: Style, plan: TrialPlan): string[] {

@@ -1,7 +1,7 @@
 import type { Cli } from '#cli/cli.ts';
 import { valueOf, waitFor, type Lab } from '#cli/lab.ts';
 import { shellVariables } from '#features/program/cli/run-programs.ts';
-import type { ProgramCommand } from './run/instance.ts';
+import type { ProgramCommand } from '../service/run/instance.ts';
 
 const GONE_MS = 5_000;
 

@@ -12,8 +12,8 @@ import {
   summaryOf,
 } from '../model/format-report.ts';
 import type { TrialReport } from '../model/report.ts';
+import type { TrialPlan } from '../service/run/plan.ts';
 import { againCommand } from './format.ts';
-import type { TrialPlan } from './run/plan.ts';
 
 /** Renders the report of a trial as a single HTML page to share. The page has no script, and loads nothing. */
 export function trialPage(report: TrialReport, plan: TrialPlan): string {

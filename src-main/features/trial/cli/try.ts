@@ -22,12 +22,12 @@ import { readYamlFile } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import { trialJunit } from '../model/format-report.ts';
 import { STOPS_NODE, stopsNodes } from '../model/node-stops.ts';
 import { harmsOf, USUALLY_ALLOWED } from '../model/report.ts';
+import type { TrialPlan } from '../service/run/plan.ts';
+import { runTrial } from '../service/run/run-trial.ts';
 import { reportLines } from './format.ts';
 import { programOfProject } from './program-of-project.ts';
 import { Progress } from './progress.ts';
 import { trialPage } from './report-page.ts';
-import type { TrialPlan } from './run/plan.ts';
-import { runTrial } from './run/run-trial.ts';
 
 interface TryOptions extends Omit<TrySettings, 'situations' | 'drive' | 'check'> {
   drive?: string | false;

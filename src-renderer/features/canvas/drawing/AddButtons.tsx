@@ -1,5 +1,5 @@
-import { addClients } from '#features/canvas/model/add-clients.ts';
-import type { BoxKind } from '#features/design/model/gesture/gesture.ts';
+import { addClients } from '#features/canvas/model/gesture/add-clients.ts';
+import type { BoxKind } from '#features/design/model/wiring/offer.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { nextTitles } from '#renderer/features/design/document/history.ts';
 import { Button } from '#renderer/ui/Button.tsx';

@@ -1,8 +1,8 @@
 import { useConnection } from '@xyflow/react';
 import { memo } from 'react';
-import type { Outcome } from '#features/design/model/gesture/gesture.ts';
 import type { Item, Point } from '#features/design/model/system/drawing.ts';
 import { curve } from '#features/design/model/system/links.ts';
+import type { Outcome } from '#features/design/model/wiring/offer.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Kbd } from '#renderer/ui/Kbd.tsx';

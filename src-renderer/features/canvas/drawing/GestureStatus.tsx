@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import type { Design } from '#features/design/model/document.ts';
-import type { Offer } from '#features/design/model/gesture/gesture.ts';
+import type { Offer } from '#features/design/model/wiring/offer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';

@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import { positionAfter } from '#features/design/model/system/arrange.ts';
+import { positionAfter } from '#features/canvas/model/arrange.ts';
 import type { Card, Item } from '#features/design/model/system/drawing.ts';
 import { matches } from '#renderer/actions/index.ts';
 import { select } from './canvas-state.ts';

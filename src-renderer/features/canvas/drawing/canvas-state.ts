@@ -1,9 +1,9 @@
 import { create } from 'zustand';
 import { canvasOf } from '#features/canvas/model/canvas-of.ts';
-import { renameBox } from '#features/canvas/model/rename.ts';
+import { renameBox } from '#features/canvas/model/gesture/rename.ts';
 import type { Design } from '#features/design/model/document.ts';
-import type { Offer, Outcome, Refusal } from '#features/design/model/gesture/gesture.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import type { Offer, Outcome, Refusal } from '#features/design/model/wiring/offer.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 

@@ -1,7 +1,7 @@
-import { connectToNothing } from '#features/canvas/model/connect-to-nothing.ts';
-import type { Outcome } from '#features/design/model/gesture/gesture.ts';
+import { connectToNothing } from '#features/canvas/model/gesture/connect-to-nothing.ts';
 import type { Item, Point } from '#features/design/model/system/drawing.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import type { Outcome } from '#features/design/model/wiring/offer.ts';
 import { outcomesFrom } from './commands.ts';
 import { elementOf, type Scene } from './scene.ts';
 

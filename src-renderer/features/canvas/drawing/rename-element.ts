@@ -1,6 +1,6 @@
-import { renameBox } from '#features/canvas/model/rename.ts';
-import type { Canvas, Outcome } from '#features/design/model/gesture/gesture.ts';
+import { renameBox } from '#features/canvas/model/gesture/rename.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
 import { inSlot } from '#renderer/state/slots.tsx';
 import { useCanvas } from './canvas-state.ts';
 

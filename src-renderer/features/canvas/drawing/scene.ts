@@ -1,4 +1,3 @@
-import type { Canvas, Line } from '#features/design/model/gesture/gesture.ts';
 import {
   itemsOf,
   type Box,
@@ -10,6 +9,7 @@ import {
   type Point,
 } from '#features/design/model/system/drawing.ts';
 import { serviceOfInput, type ElementId } from '#features/design/model/system/system.ts';
+import type { Canvas, Line } from '#features/design/model/wiring/offer.ts';
 
 /** A design as it is on screen: its drawing, with lookups for the boxes. */
 export class Scene {

@@ -1,6 +1,6 @@
 import type { OnNodesChange } from '@xyflow/react';
 import { useMemo, useRef, useState } from 'react';
-import { positionAfter } from '#features/design/model/system/arrange.ts';
+import { positionAfter } from '#features/canvas/model/arrange.ts';
 import type { Emphasis } from '#features/design/model/system/draw.ts';
 import {
   placeKeyOf,

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { canvasOf } from '#features/canvas/model/canvas-of.ts';
-import { removeLines } from '#features/canvas/model/remove.ts';
+import { removeLines } from '#features/canvas/model/gesture/remove.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { changeBetween } from '#features/design/model/edit/change.ts';
 import { lineKey, rateText } from '#features/design/model/system/drawing.ts';

@@ -1,6 +1,6 @@
 import { useState } from 'react';
+import { groupElements } from '#features/canvas/model/arrange.ts';
 import type { Design } from '#features/design/model/document.ts';
-import { groupElements } from '#features/design/model/system/arrange.ts';
 import { listed } from '#features/design/model/system/cards.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';

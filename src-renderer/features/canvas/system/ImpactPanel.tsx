@@ -1,4 +1,4 @@
-import type { Impact } from '#features/design/model/system/impact.ts';
+import type { Impact } from '#features/canvas/model/impact.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';

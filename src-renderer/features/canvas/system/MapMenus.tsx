@@ -1,6 +1,6 @@
+import { forgetPositions } from '#features/canvas/model/arrange.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { EXPORTS } from '#features/design/model/export/index.ts';
-import { forgetPositions } from '#features/design/model/system/arrange.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';

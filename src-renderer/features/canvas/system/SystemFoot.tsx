@@ -1,5 +1,5 @@
-import { describeLine } from '#features/canvas/model/lines.ts';
-import { groupElements } from '#features/design/model/system/arrange.ts';
+import { groupElements } from '#features/canvas/model/arrange.ts';
+import { describeLine } from '#features/canvas/model/gesture/lines.ts';
 import { listed } from '#features/design/model/system/cards.ts';
 import { legend, LEGEND } from '#features/design/model/system/draw.ts';
 import type { Item } from '#features/design/model/system/drawing.ts';

@@ -1,15 +1,15 @@
 import { ReactFlowProvider } from '@xyflow/react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
+import { moveCard } from '#features/canvas/model/arrange.ts';
 import { canvasOf } from '#features/canvas/model/canvas-of.ts';
+import { impactOf } from '#features/canvas/model/impact.ts';
 import { withDifferences } from '#features/canvas/model/programs/mark-differences.ts';
 import { figuresOfPrograms } from '#features/canvas/model/programs/program-figures.ts';
 import { hasHandlers } from '#features/design/model/flow/handlers.ts';
-import { moveCard } from '#features/design/model/system/arrange.ts';
 import { layOutByDomain } from '#features/design/model/system/by-domain.ts';
 import { layOutByService } from '#features/design/model/system/by-service.ts';
 import type { Card, Item, Positions } from '#features/design/model/system/drawing.ts';
 import { layOutByFlow } from '#features/design/model/system/flow/by-flow.ts';
-import { impactOf } from '#features/design/model/system/impact.ts';
 import { kindAndName, partOf, systemOf } from '#features/design/model/system/system.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { useLive } from '#renderer/features/design/view/live-state.ts';

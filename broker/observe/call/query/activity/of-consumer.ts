@@ -1,6 +1,6 @@
+import { framesOf } from '../../call-buffer.ts';
 import type { ConsumerActivity, Worker } from '../../model/activity.ts';
 import type { CallRecord, Client } from '../../record.ts';
-import { framesOf } from '../../share.ts';
 import { lastDone, sumUpDeliveries } from './summaries.ts';
 
 const MAX_WORKERS = 50;

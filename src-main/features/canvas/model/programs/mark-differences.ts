@@ -1,6 +1,6 @@
-import { boxesOf } from '#features/design/model/gesture/boxes.ts';
-import type { Canvas, Line } from '#features/design/model/gesture/gesture.ts';
 import { lineKey, type Drawing, type Item, type Link } from '#features/design/model/system/drawing.ts';
+import { boxesOf } from '#features/design/model/wiring/boxes.ts';
+import type { Canvas, Line } from '#features/design/model/wiring/offer.ts';
 import type { ProgramComparison } from '#features/rollout/model/programs/compare-programs.ts';
 import { lineOfUse, type Use } from '#features/rollout/model/programs/uses.ts';
 

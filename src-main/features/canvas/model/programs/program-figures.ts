@@ -1,8 +1,8 @@
 import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import { formatLength } from '#basics/text/elapsed.ts';
-import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { lineKey, rateText } from '#features/design/model/system/drawing.ts';
 import { serviceOfInput } from '#features/design/model/system/system.ts';
+import type { Line } from '#features/design/model/wiring/offer.ts';
 import type { SeenUse, SeenUses } from '#features/rollout/model/programs/seen-uses.ts';
 import { lineOfUse } from '#features/rollout/model/programs/uses.ts';
 import type { FlowFigures } from '../draw-figures.ts';

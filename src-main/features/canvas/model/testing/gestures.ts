@@ -2,15 +2,15 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
-import type { Canvas, Line, Outcome } from '#features/design/model/gesture/gesture.ts';
 import { consumerElement, systemOf, type ElementId } from '#features/design/model/system/system.ts';
-import { addBox } from '../add.ts';
-import { connectToNothing } from '../connect-to-nothing.ts';
-import { connect } from '../connect.ts';
-import { duplicateBoxes } from '../duplicate.ts';
-import { linesOf } from '../lines.ts';
-import { removeBoxes, removeLines } from '../remove.ts';
-import { renameBox } from '../rename.ts';
+import type { Canvas, Line, Outcome } from '#features/design/model/wiring/offer.ts';
+import { addBox } from '../gesture/add.ts';
+import { connectToNothing } from '../gesture/connect-to-nothing.ts';
+import { connect } from '../gesture/connect.ts';
+import { duplicateBoxes } from '../gesture/duplicate.ts';
+import { linesOf } from '../gesture/lines.ts';
+import { removeBoxes, removeLines } from '../gesture/remove.ts';
+import { renameBox } from '../gesture/rename.ts';
 
 export type Gesture =
   | { is: 'add' | 'drop' | 'duplicate'; text: string; outcome: Outcome | null }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { seededRandom } from '#basics/seeded-random.ts';
+import { impactOf } from '#features/canvas/model/impact.ts';
 import type { Design } from '../document.ts';
 import { moveBranch, removeBranch, renameToken, spreadPlaceholder } from '../edit/branches.ts';
 import { applyChange, type Change } from '../edit/change.ts';
@@ -7,7 +8,6 @@ import { renameConsumer, renameStream } from '../edit/rename-item.ts';
 import { withService } from '../edit/service-uses.ts';
 import { asyncApi } from '../export/asyncapi.ts';
 import { lintDesign } from '../lint/lint-session.ts';
-import { impactOf } from '../system/impact.ts';
 import { systemOf } from '../system/system.ts';
 import { printChanged } from '../text/keep-lines.ts';
 import { parseDesign } from '../text/parse.ts';

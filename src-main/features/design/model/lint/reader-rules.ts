@@ -1,10 +1,10 @@
 import type { Design, PlannedSubject } from '../document.ts';
 import { changeBetween } from '../edit/change.ts';
 import { USE_FIELDS, withService, withUses } from '../edit/service-uses.ts';
-import { readThroughConsumer } from '../gesture/cures.ts';
 import { consumerPath, serviceNames } from '../system/consumer-readers.ts';
 import { coreReaders, isBucket } from '../system/core-readers.ts';
 import { systemOf } from '../system/system.ts';
+import { readThroughConsumer } from '../wiring/cures.ts';
 import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 
 /**

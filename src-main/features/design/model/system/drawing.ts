@@ -1,5 +1,5 @@
 import { formatCount } from '#basics/text/count.ts';
-import type { Line } from '../gesture/gesture.ts';
+import type { Line } from '../wiring/offer.ts';
 import type { Route, Subject, ElementId } from './system.ts';
 
 /**

@@ -1,4 +1,4 @@
-import type { Line } from '../gesture/gesture.ts';
+import type { Line } from '../wiring/offer.ts';
 import type { Hop } from './drawing.ts';
 import { originsOf } from './routes.ts';
 import { consumerElement, type ElementId, type Route, type Subject, type System } from './system.ts';

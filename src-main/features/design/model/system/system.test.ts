@@ -1,14 +1,14 @@
 import { describe, expect, test } from 'vitest';
+import { groupElements, moveCard } from '#features/canvas/model/arrange.ts';
+import { impactOf, type Outage } from '#features/canvas/model/impact.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { EXPORTS } from '../export/index.ts';
 import { printChanged } from '../text/keep-lines.ts';
 import { parseDesign } from '../text/parse.ts';
-import { groupElements, moveCard } from './arrange.ts';
 import { layOutByDomain } from './by-domain.ts';
 import { layOutByService } from './by-service.ts';
 import type { Card, Drawing } from './drawing.ts';
-import { impactOf, type Outage } from './impact.ts';
 import { partOf, systemOf } from './system.ts';
 import { company } from './testing/company.ts';
 

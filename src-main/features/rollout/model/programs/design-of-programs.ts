@@ -4,7 +4,7 @@ import { withPatch } from '#features/design/model/edit/items.ts';
 import { withService } from '#features/design/model/edit/service-uses.ts';
 import { withHandler } from '#features/design/model/flow/edit-handlers.ts';
 import { writeMillis, writeShare } from '#features/design/model/flow/quantities.ts';
-import { withSubjects } from '#features/design/model/gesture/outcome.ts';
+import { withSubjects } from '#features/design/model/wiring/make-offer.ts';
 import type { Running } from './running.ts';
 import { SeenUses } from './seen-uses.ts';
 import { takeUse } from './take-use.ts';

@@ -1,8 +1,8 @@
 import type { SeenPattern } from '#broker/observe/flow/model/flows.ts';
 import type { Design, Placeholder, PlannedSubject } from '#features/design/model/document.ts';
-import { freeName } from '#features/design/model/gesture/new-items.ts';
 import { placeholderAccepts } from '#features/design/model/placeholder.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
+import { freeName } from '#features/design/model/wiring/new-items.ts';
 import { nameFor } from '../discover.ts';
 
 const SHAPES = ['uuid', 'date', 'integer'] as const;

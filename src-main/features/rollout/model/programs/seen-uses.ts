@@ -1,9 +1,9 @@
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import type { SeenInput, SeenOutput, SeenProgram } from '#broker/observe/flow/model/flows.ts';
 import { consumerName, type Design } from '#features/design/model/document.ts';
-import { consumerNameFor } from '#features/design/model/gesture/new-items.ts';
 import { consumerPath, readersOf } from '#features/design/model/system/consumer-readers.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
+import { consumerNameFor } from '#features/design/model/wiring/new-items.ts';
 import { nameSubjects, type NamedSubject } from './name-subjects.ts';
 import type { Running } from './running.ts';
 import type { Use } from './uses.ts';

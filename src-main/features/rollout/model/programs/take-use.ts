@@ -10,12 +10,12 @@ import { addSubjects } from '#features/design/model/edit/items.ts';
 import { withReaders, withService, withUses } from '#features/design/model/edit/service-uses.ts';
 import { withHandler, withOutput } from '#features/design/model/flow/edit-handlers.ts';
 import { handlersOf } from '#features/design/model/flow/handlers.ts';
-import { withConsumer } from '#features/design/model/gesture/assets.ts';
-import { applied, withSubjects } from '#features/design/model/gesture/outcome.ts';
-import { withFilters } from '#features/design/model/gesture/patterns.ts';
-import { withOwn } from '#features/design/model/gesture/read-subjects.ts';
 import { consumerPath, readersOf } from '#features/design/model/system/consumer-readers.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
+import { withConsumer } from '#features/design/model/wiring/assets.ts';
+import { applied, withSubjects } from '#features/design/model/wiring/make-offer.ts';
+import { withFilters } from '#features/design/model/wiring/patterns.ts';
+import { withOwn } from '#features/design/model/wiring/read-subjects.ts';
 import type { SeenUse, SeenUses } from './seen-uses.ts';
 
 /** Why a design cannot have a use; `null` if it can. */

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { Design } from '#features/design/model/document.ts';
 import { queueOf } from '#features/design/model/flow/handlers.ts';
-import type { Line } from '#features/design/model/gesture/gesture.ts';
 import { serviceNames } from '#features/design/model/system/consumer-readers.ts';
 import { inputElement, type System } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
+import type { Line } from '#features/design/model/wiring/offer.ts';
 import type { DesignNames } from './running.ts';
 
 /** One thing that a service does. A design and the running programs are compared as lists of these. */

@@ -1,6 +1,6 @@
 import { isSubset } from '#basics/subject/subject.ts';
 import { subscriberName, type Design } from '#features/design/model/document.ts';
-import { withSubjects } from '#features/design/model/gesture/outcome.ts';
+import { withSubjects } from '#features/design/model/wiring/make-offer.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { withPrograms } from '../../model/programs/design-of-programs.ts';

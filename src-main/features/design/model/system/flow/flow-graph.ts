@@ -1,5 +1,5 @@
 import { formatCountOf } from '#basics/text/count.ts';
-import type { Line } from '../../gesture/gesture.ts';
+import type { Line } from '../../wiring/offer.ts';
 import { lineKey, rateOf, rateText, type Card, type Link, type Part } from '../drawing.ts';
 import { inputsOf } from '../inputs.ts';
 import { originsOf } from '../routes.ts';
