@@ -137,7 +137,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     extras: options.extras,
     streams: () => streams.list,
     clientLinks: options.clientLinks,
-    predict: async (context) => (await diagnosis['doctor.publish'].handler(context, { actor: 'app' })).outcome,
+    predict: async (context) => (await diagnosis['diagnosis.publish'].handler(context, { actor: 'app' })).outcome,
   });
   const playground = new PlaygroundService(target);
   const messages = ends.use(new MessageService({ target, schemas, searchEntry: entries.searchWorker, listener }));
@@ -160,12 +160,15 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     ...diagnosis,
     ...health.served,
     ...serve(
-      { 'doctor.consumer': diagnosisPart['doctor.consumer'], 'doctor.judge': diagnosisPart['doctor.judge'] },
       {
-        'doctor.consumer': async (question, caller) =>
-          health.withGoneMembers(await diagnosis['doctor.consumer'].handler(question, caller), question.stream),
-        'doctor.judge': async (found, caller) => {
-          const verdict = await diagnosis['doctor.judge'].handler(found, caller);
+        'diagnosis.consumer': diagnosisPart['diagnosis.consumer'],
+        'diagnosis.judge': diagnosisPart['diagnosis.judge'],
+      },
+      {
+        'diagnosis.consumer': async (question, caller) =>
+          health.withGoneMembers(await diagnosis['diagnosis.consumer'].handler(question, caller), question.stream),
+        'diagnosis.judge': async (found, caller) => {
+          const verdict = await diagnosis['diagnosis.judge'].handler(found, caller);
           return found.kind === 'publish' ? verdict : health.withGoneMembers(verdict, found.stream);
         },
       },

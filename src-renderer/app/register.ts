@@ -6,7 +6,7 @@ import { clusterOffers, showRaftLogs } from '#renderer/features/cluster/index.ts
 import { versionOffers } from '#renderer/features/cluster/version/index.ts';
 import { connectionOffers } from '#renderer/features/connection/index.ts';
 import { byHandOffers, consumerOffers } from '#renderer/features/consumer/index.ts';
-import { doctorOffers } from '#renderer/features/diagnosis/index.ts';
+import { diagnosisOffers } from '#renderer/features/diagnosis/index.ts';
 import { clearAllFaults, faultOffers } from '#renderer/features/fault/index.ts';
 import { kvOffers } from '#renderer/features/kv/index.ts';
 import { labStateOffers } from '#renderer/features/lab-state/index.ts';
@@ -48,7 +48,7 @@ export function registerActions(): void {
   registerOffers(streamOffers);
   registerOffers(messageOffers);
   registerOffers(consumerOffers);
-  registerOffers(doctorOffers);
+  registerOffers(diagnosisOffers);
   registerOffers(publishOffers);
   registerOffers(liveOffers);
   registerOffers(transferOffers);

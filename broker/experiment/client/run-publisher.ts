@@ -13,7 +13,7 @@ import {
 } from '#broker/cluster/load/index.ts';
 import { hashOf } from '../history/hash.ts';
 import { NO_ID, type OperationLog } from '../history/operations.ts';
-import type { Outcome } from '../history/outcome.ts';
+import type { PublishResult } from '../history/outcome.ts';
 import { ID_HEADER, OPERATION_HEADER, type Identities } from './identity.ts';
 import type { PublisherFigures, PublisherJob } from './protocol.ts';
 import type { RunClock } from './run-clock.ts';
@@ -258,7 +258,7 @@ export class RunPublisher {
 /** The largest `count` of a `publisher.repeat` fault. */
 const MAX_REPEATED = 1_000;
 
-function outcomeOf({ outcome, ack, message: { trouble } }: Ended): Outcome {
+function outcomeOf({ outcome, ack, message: { trouble } }: Ended): PublishResult {
   if (ack) return { kind: 'acked', stream: ack.stream, sequence: ack.sequence, duplicate: ack.duplicate };
   const reason = trouble?.text ?? 'No connection to send it on';
   if (outcome === 'failed') return { kind: 'refused', code: trouble?.code ?? 0, reason };

@@ -1,6 +1,6 @@
 import { Column, float64, uint8, uint16, uint32 } from './column.ts';
 import { Words } from './format.ts';
-import { ACKED, INDETERMINATE, OPEN, REFUSED, type Outcome } from './outcome.ts';
+import { ACKED, INDETERMINATE, OPEN, REFUSED, type PublishResult } from './outcome.ts';
 
 /** The value of the column `idNumber` for a message without a `Nats-Msg-Id`. */
 export const NO_ID = 0xffff_ffff;
@@ -98,7 +98,7 @@ export class OperationLog {
     this.#connection.set(row, connection);
   }
 
-  end(row: number, outcome: Outcome, at: number): void {
+  end(row: number, outcome: PublishResult, at: number): void {
     if (this.#outcome.at(row) !== OPEN) throw new Error(`operation ${row} has an outcome already`);
     this.#endedAt.set(row, at);
     switch (outcome.kind) {

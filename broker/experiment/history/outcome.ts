@@ -7,7 +7,7 @@
  * - `indeterminate`: at least one attempt got no answer, so the message may or may not be stored. It never counts as
  *   lost.
  */
-export type Outcome =
+export type PublishResult =
   | { kind: 'acked'; stream: string; sequence: number; duplicate: boolean }
   /** `code` is the server's error code. 503 if there were no responders, 0 if the client refused the message. */
   | { kind: 'refused'; code: number; reason: string }

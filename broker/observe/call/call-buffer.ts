@@ -33,7 +33,7 @@ export interface KeptFrame {
  * garbage collector nothing, and so that the memory is known. A later frame of a call is never in an earlier page than
  * its first, so dropping the oldest page leaves the other calls whole.
  */
-export class Share {
+export class CallBuffer {
   /** The memory that it takes. */
   cost = 0;
   /** When the newest call that was dropped began. */
@@ -58,7 +58,7 @@ export class Share {
     this.#charge(page, RECORD_BYTES + call.subject.length);
   }
 
-  /** Keeps a frame of a call that this share has, with its secrets masked. */
+  /** Keeps a frame of a call that this buffer has, with its secrets masked. */
   keep(call: CallRecord, frame: Frame, isFromServer: boolean, at: number): void {
     if (call.page === null || ++call.frames > MAX_FRAMES) return;
     const page = this.#pageFor(roomFor(frame));
@@ -111,7 +111,7 @@ export class Share {
     const bytes = this.#spare ?? Buffer.allocUnsafeSlow(length);
     const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
     const base = last === null ? 0 : last.base + last.bytes.length;
-    const page: Page = { share: this, bytes, view, base, calls: [], used: 0, cost: 0, next: null };
+    const page: Page = { buffer: this, bytes, view, base, calls: [], used: 0, cost: 0, next: null };
     if (last === null) this.#first = page;
     else last.next = page;
     this.#last = page;

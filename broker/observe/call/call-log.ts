@@ -1,26 +1,26 @@
 import type { Frame } from '#broker/cluster/link/index.ts';
-import { Share } from './call-buffer.ts';
+import { CallBuffer } from './call-buffer.ts';
 import { Clock } from './clock.ts';
 import { Followed } from './followed.ts';
 import { DEFAULT_LOG_MB, type LogSettings } from './model/call-log.ts';
-import type { Outcome } from './model/call.ts';
+import type { CallOutcome } from './model/call.ts';
 import { OpenCalls } from './open-calls.ts';
 import { kindOf, type Operation } from './operations.ts';
 import { CallRecord, type Client } from './record.ts';
 
-/** The most programs with shares of their own. Some programs use a new name for each connection. */
+/** The most programs with buffers of their own. Some programs use a new name for each connection. */
 const MAX_PROGRAMS = 200;
 const MAX_SUBSCRIBED = 1_000;
 /** Further times with unreadable connections lengthen the last. */
 const MAX_UNREADABLE = 100;
 
 /** The memory of one program. */
-export interface Account {
+export interface ProgramMemory {
   /** The name that its first connection had in the log. */
   readonly name: string;
-  /** Connections, subscriptions and API calls. They have a share apart, so that a program's messages do not push out its start. */
-  readonly setUp: Share;
-  readonly messages: Share;
+  /** Connections, subscriptions and API calls. They have a buffer apart, so that a program's messages do not push out its start. */
+  readonly setUp: CallBuffer;
+  readonly messages: CallBuffer;
   /** Its open connections. */
   readonly clients: Set<Client>;
   /** The subjects that it has subscribed to, without inboxes. */
@@ -30,7 +30,7 @@ export interface Account {
 }
 
 /**
- * The calls of all programs, in memory and bounded. When it is full, the largest share loses its oldest calls, so a
+ * The calls of all programs, in memory and bounded. When it is full, the largest buffer loses its oldest calls, so a
  * flood does not push out the calls of a quiet program.
  */
 export class CallLog {
@@ -47,8 +47,8 @@ export class CallLog {
   /** The times in which a connection could not be read. The last ends at `Infinity` while one is open. */
   readonly unreadable: { from: number; to: number }[] = [];
   #settings: LogSettings = { isOn: true, megabytes: DEFAULT_LOG_MB };
-  readonly #accounts = new Map<string, Account>();
-  readonly #accountOf = new WeakMap<Client, Account>();
+  readonly #programs = new Map<string, ProgramMemory>();
+  readonly #programOf = new WeakMap<Client, ProgramMemory>();
   #calls: CallRecord[] = [];
   /** How many of `#calls` have been dropped. */
   #dropped = 0;
@@ -68,8 +68,8 @@ export class CallLog {
     return this.#calls;
   }
 
-  get accounts(): Iterable<Account> {
-    return this.#accounts.values();
+  get programs(): Iterable<ProgramMemory> {
+    return this.#programs.values();
   }
 
   /** Switching the log off drops all calls. */
@@ -80,38 +80,38 @@ export class CallLog {
     this.#makeRoom();
     this.#compact();
     if (!settings.isOn)
-      for (const account of this.accounts) account.setUp.droppedUntil = account.messages.droppedUntil = 0;
+      for (const memory of this.programs) memory.setUp.droppedUntil = memory.messages.droppedUntil = 0;
   }
 
   /** Gives a new connection its memory. Jetlab's own connections get none. */
   connected(client: Client): void {
     if (client.isOwn) return;
-    const account = this.#accountFor(client);
-    account.clients.add(client);
-    this.#accountOf.set(client, account);
+    const memory = this.#memoryFor(client);
+    memory.clients.add(client);
+    this.#programOf.set(client, memory);
   }
 
   closed(client: Client): void {
-    this.accountOf(client)?.clients.delete(client);
+    this.programOf(client)?.clients.delete(client);
     this.version++;
   }
 
-  accountOf(client: Client): Account | undefined {
-    return this.#accountOf.get(client);
+  programOf(client: Client): ProgramMemory | undefined {
+    return this.#programOf.get(client);
   }
 
   /** Records that a call begins. The call is returned even if the log does not keep it. */
-  begin(client: Client, operation: Operation, subject: string, outcome: Outcome, frame: Frame | null): CallRecord {
+  begin(client: Client, operation: Operation, subject: string, outcome: CallOutcome, frame: Frame | null): CallRecord {
     const call = new CallRecord(++this.lastId, this.clock.now(), client, operation, subject, outcome);
     call.changed = ++this.version;
     call.size = frame?.size ?? 0;
-    const account = this.#settings.isOn ? this.accountOf(client) : undefined;
-    if (account !== undefined) {
-      keepIn(isSetUp(operation) ? account.setUp : account.messages, call, frame);
+    const memory = this.#settings.isOn ? this.programOf(client) : undefined;
+    if (memory !== undefined) {
+      keepIn(isSetUp(operation) ? memory.setUp : memory.messages, call, frame);
       this.#calls.push(call);
       this.#makeRoom();
     } else if (client.isOwn && frame !== null && this.followed.isMarked(frame)) {
-      keepIn(this.followed.share, call, frame);
+      keepIn(this.followed.buffer, call, frame);
       this.followed.add(call, frame);
     }
     return call;
@@ -120,14 +120,14 @@ export class CallLog {
   /** Records a further frame of a call, and returns its time. */
   add(call: CallRecord, frame: Frame): number {
     const at = this.clock.now();
-    call.page?.share.keep(call, frame, isFromServer(frame), at);
+    call.page?.buffer.keep(call, frame, isFromServer(frame), at);
     this.touch(call);
     this.#makeRoom();
     return at;
   }
 
   /** Records the result of a call. */
-  end(call: CallRecord, outcome: Outcome, frame: Frame): CallRecord {
+  end(call: CallRecord, outcome: CallOutcome, frame: Frame): CallRecord {
     call.endedAt = this.add(call, frame);
     call.outcome = outcome;
     return call;
@@ -144,7 +144,7 @@ export class CallLog {
   }
 
   noteSubscription(client: Client, subject: string): void {
-    const subscribed = this.accountOf(client)?.subscribed;
+    const subscribed = this.programOf(client)?.subscribed;
     subscribed?.set(subscribed.size < MAX_SUBSCRIBED ? subject : '>', client);
   }
 
@@ -172,32 +172,32 @@ export class CallLog {
     return low;
   }
 
-  /** A connection without a name takes the first account of its language that no open connection uses. */
-  #accountFor({ program, label, isUnnamed }: Client): Account {
+  /** A connection without a name takes the first memory of its language that no open connection uses. */
+  #memoryFor({ program, label, isUnnamed }: Client): ProgramMemory {
     let key = program;
-    for (let slot = 2; isUnnamed && this.#accounts.get(key)?.clients.size; slot++) key = `${program} ${slot}`;
-    const known = this.#accounts.get(key);
+    for (let slot = 2; isUnnamed && this.#programs.get(key)?.clients.size; slot++) key = `${program} ${slot}`;
+    const known = this.#programs.get(key);
     if (known !== undefined) return known;
-    if (this.#accounts.size >= MAX_PROGRAMS) this.#dropAccount();
-    const share = () => new Share((bytes) => (this.#bytes += bytes));
-    const account = {
+    if (this.#programs.size >= MAX_PROGRAMS) this.#dropProgram();
+    const buffer = () => new CallBuffer((bytes) => (this.#bytes += bytes));
+    const memory = {
       name: label,
-      setUp: share(),
-      messages: share(),
+      setUp: buffer(),
+      messages: buffer(),
       clients: new Set<Client>(),
       subscribed: new Map<string, Client>(),
       skippedUntil: 0,
     };
-    this.#accounts.set(key, account);
-    return account;
+    this.#programs.set(key, memory);
+    return memory;
   }
 
   /** Drops the oldest program that has ended. */
-  #dropAccount(): void {
-    for (const [key, account] of this.#accounts) {
-      if (account.clients.size > 0) continue;
-      for (const share of [account.setUp, account.messages]) while (share.cost > 0) this.#dropped += share.dropPage();
-      this.#accounts.delete(key);
+  #dropProgram(): void {
+    for (const [key, memory] of this.#programs) {
+      if (memory.clients.size > 0) continue;
+      for (const buffer of [memory.setUp, memory.messages]) while (buffer.cost > 0) this.#dropped += buffer.dropPage();
+      this.#programs.delete(key);
       this.version++;
       break;
     }
@@ -208,8 +208,8 @@ export class CallLog {
     const limit = this.#settings.isOn ? this.#settings.megabytes * 1024 ** 2 : 0;
     if (this.#bytes <= limit) return;
     while (this.#bytes > limit) {
-      const shares = [...this.accounts].flatMap(({ setUp, messages }) => [setUp, messages]);
-      this.#dropped += shares.reduce((a, b) => (b.cost > a.cost ? b : a)).dropPage();
+      const buffers = [...this.programs].flatMap(({ setUp, messages }) => [setUp, messages]);
+      this.#dropped += buffers.reduce((a, b) => (b.cost > a.cost ? b : a)).dropPage();
     }
     this.version++;
     if (this.#dropped > this.#calls.length / 16) this.#compact();
@@ -223,13 +223,13 @@ export class CallLog {
 }
 
 /** The time up to which the log lacks messages of a program, because it has dropped or skipped them; 0 if it has all. */
-export function missingUntil({ messages, skippedUntil }: Account): number {
+export function missingUntil({ messages, skippedUntil }: ProgramMemory): number {
   return Math.max(messages.droppedUntil, skippedUntil);
 }
 
-function keepIn(share: Share, call: CallRecord, frame: Frame | null): void {
-  share.add(call, frame);
-  if (frame !== null) share.keep(call, frame, isFromServer(frame), call.at);
+function keepIn(buffer: CallBuffer, call: CallRecord, frame: Frame | null): void {
+  buffer.add(call, frame);
+  if (frame !== null) buffer.keep(call, frame, isFromServer(frame), call.at);
 }
 
 function isSetUp(operation: Operation): boolean {

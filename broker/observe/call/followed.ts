@@ -1,5 +1,5 @@
 import type { Frame } from '#broker/cluster/link/index.ts';
-import { Share } from './call-buffer.ts';
+import { CallBuffer } from './call-buffer.ts';
 import { remember } from './open-calls.ts';
 import type { CallRecord } from './record.ts';
 
@@ -12,7 +12,7 @@ const [MAX_BYTES, MAX_SUBJECTS] = [4 * 1024 ** 2, 10_000];
 export class Followed {
   /** The text in the headers of a marked message; `null` while none is followed. */
   mark: string | null = null;
-  readonly share = new Share(() => undefined);
+  readonly buffer = new CallBuffer(() => undefined);
   #calls: CallRecord[] = [];
   /** The subjects on which marked messages get their answers. */
   readonly #replies = new Map<string, true>();
@@ -33,8 +33,8 @@ export class Followed {
   add(call: CallRecord, { reply }: Frame): void {
     if (reply !== null) remember(this.#replies, reply, true, MAX_SUBJECTS);
     this.#calls.push(call);
-    if (this.share.cost <= MAX_BYTES) return;
-    this.share.dropPage();
+    if (this.buffer.cost <= MAX_BYTES) return;
+    this.buffer.dropPage();
     this.#calls = this.#calls.filter(({ page }) => page !== null);
   }
 }

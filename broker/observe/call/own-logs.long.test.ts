@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { startTestCluster } from '#broker/testing/index.ts';
 import { OTHER_CLIENTS, PRESENT_CLIENT } from './testing/drivers.ts';
-import { commandsOf, compareWithBooks } from './testing/generated-program.ts';
+import { commandsOf, compareWithOwnLog } from './testing/generated-program.ts';
 
 const COMMANDS = 300;
 
@@ -14,11 +14,11 @@ describe.each([PRESENT_CLIENT, ...OTHER_CLIENTS].map((driver, seed) => ({ ...dri
         await using lab = await startTestCluster({ elections: 'quick' });
         const built = build(lab.dir);
 
-        const steady = await compareWithBooks(lab, built, {
+        const steady = await compareWithOwnLog(lab, built, {
           name: 'A',
           commands: commandsOf('A', seed + 10, COMMANDS),
         });
-        const killed = await compareWithBooks(lab, built, {
+        const killed = await compareWithOwnLog(lab, built, {
           name: 'B',
           commands: commandsOf('B', seed + 20, COMMANDS),
           killAt: 100 + seed,

@@ -1,6 +1,6 @@
 import type { TripKind } from '#broker/cluster/fault/model/trip.ts';
 import type { ConnectInfo, Frame } from '#broker/cluster/link/index.ts';
-import type { Outcome } from './model/call.ts';
+import type { CallOutcome } from './model/call.ts';
 import type { Operation } from './operations.ts';
 
 /** One connection of a program. */
@@ -50,11 +50,11 @@ export interface Consumer {
 
 /** A block of frames, and the calls that began in it. The log drops calls a page at a time. */
 export interface Page {
-  /** The `Share` that it belongs to. */
-  readonly share: { keep(call: CallRecord, frame: Frame, isFromServer: boolean, at: number): void };
+  /** The `CallBuffer` that it belongs to. */
+  readonly buffer: { keep(call: CallRecord, frame: Frame, isFromServer: boolean, at: number): void };
   readonly bytes: Buffer;
   readonly view: DataView;
-  /** The bytes of all earlier pages of the share. */
+  /** The bytes of all earlier pages of the buffer. */
   readonly base: number;
   readonly calls: CallRecord[];
   used: number;
@@ -101,7 +101,7 @@ export interface Rare {
 
 /**
  * One call as the log keeps it. All calls have the same few fields, because there are many of them, and one shape keeps
- * the code that runs for each message fast. Their frames are in the pages of a `Share`.
+ * the code that runs for each message fast. Their frames are in the pages of a `CallBuffer`.
  */
 export class CallRecord {
   readonly id: number;
@@ -109,7 +109,7 @@ export class CallRecord {
   readonly client: Client;
   readonly subject: string;
   operation: Operation;
-  outcome: Outcome;
+  outcome: CallOutcome;
   /** When the result came; `null` if none is due, or none has reached the program. */
   endedAt: number | null = null;
   /** The log's version at the last change. */
@@ -130,7 +130,7 @@ export class CallRecord {
   lastFrame = -1;
   frames = 0;
 
-  constructor(id: number, at: number, client: Client, operation: Operation, subject: string, outcome: Outcome) {
+  constructor(id: number, at: number, client: Client, operation: Operation, subject: string, outcome: CallOutcome) {
     this.id = id;
     this.at = at;
     this.client = client;

@@ -187,8 +187,8 @@ function uncheckedIn(log: CallLog, { clients, strangers }: Sorted, since: number
     ...new Set([...clients].filter(isMeant).map(({ program }) => program)),
   ];
   const lacksSome = (client: Client): boolean => {
-    const account = log.accountOf(client);
-    return account !== undefined && missingUntil(account) > since;
+    const memory = log.programOf(client);
+    return memory !== undefined && missingUntil(memory) > since;
   };
   const sentence = (names: string[], text: (few: string) => string) =>
     names.length === 0 ? [] : text(formatFew(names));

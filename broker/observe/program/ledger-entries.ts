@@ -1,4 +1,4 @@
-import type { Outcome } from '../call/model/call.ts';
+import type { CallOutcome } from '../call/model/call.ts';
 import { ownSubjectOf } from '../call/read/subjects.ts';
 import type { CallRecord } from '../call/record.ts';
 import type { Described } from './describe.ts';
@@ -21,7 +21,7 @@ const MESSAGES = new Set([
   'delete object',
   'put chunk',
 ]);
-const ANSWERS: Partial<Record<Outcome, Answer>> = {
+const ANSWERS: Partial<Record<CallOutcome, Answer>> = {
   stored: 'stored',
   duplicate: 'duplicate',
   conflict: 'conflict',
@@ -31,7 +31,7 @@ const ANSWERS: Partial<Record<Outcome, Answer>> = {
   answered: 'service',
   'service-error': 'service',
 };
-const REPLIES: Partial<Record<Outcome, Delivery['reply']>> = { acked: 'ack', naked: 'nak', terminated: 'term' };
+const REPLIES: Partial<Record<CallOutcome, Delivery['reply']>> = { acked: 'ack', naked: 'nak', terminated: 'term' };
 
 /** Whether a call publishes a message of the program's own. Replies, acks and requests to the servers do not. */
 export function isPublish({ operation, subject, rare }: CallRecord): boolean {

@@ -25,7 +25,7 @@ export async function ledgerInLog(log: CallLog, from: number): Promise<Entries> 
     if (call.isDelivery) entries.taken.push(deliveryOf(call, described));
     else entries.sent.push(sentOf(call, described));
   });
-  for (const account of log.accounts) entries.wholeSince = Math.max(entries.wholeSince, missingUntil(account));
+  for (const memory of log.programs) entries.wholeSince = Math.max(entries.wholeSince, missingUntil(memory));
   return entries;
 }
 

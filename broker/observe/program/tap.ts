@@ -221,7 +221,7 @@ export class Tap {
   #noteSkipped(skipped: CallRecord): void {
     skipped.endedAt = this.#log.clock.now();
     this.#log.touch(skipped);
-    const account = this.#log.accountOf(this.#client);
-    if (account !== undefined) account.skippedUntil = skipped.endedAt;
+    const memory = this.#log.programOf(this.#client);
+    if (memory !== undefined) memory.skippedUntil = skipped.endedAt;
   }
 }

@@ -107,7 +107,7 @@ export class ConsumerRows {
         });
       if (delivered < sequence) return this.#pending(consumer, { at: from, name: 'waits in', target: stream });
       const { log } = this.#snapshot;
-      if (from < log.since || [...log.accounts].some((account) => missingUntil(account) >= from))
+      if (from < log.since || [...log.programs].some((memory) => missingUntil(memory) >= from))
         return this.#absence('unseen', 'no delivery of', name, { level: 'unknown', result: 'the log has a hole here' });
       if (createdAt < from && this.#isPresent === false && !this.#stream?.isEmptiedByAcks) return this.#removed(name);
       const reason =
@@ -170,7 +170,7 @@ export class ConsumerRows {
   #whyUnread({ name, hasReader }: ConsumerFacts): string | null {
     const { now, log } = this.#snapshot;
     const last = this.#snapshot.lastReadOf(this.#stored.stream, name);
-    const isConnected = last !== undefined && (log.accountOf(last.client)?.clients.size ?? 0) > 0;
+    const isConnected = last !== undefined && (log.programOf(last.client)?.clients.size ?? 0) > 0;
     const isAtWork = last?.isDelivery === true && last.outcome === 'waiting';
     if (hasReader || (isConnected && (isAtWork || now - (last.endedAt ?? last.at) < READS_WITHIN_MS))) return null;
     // A pull is lost with the leader that had it, and a client notices that only when heartbeats are missing.

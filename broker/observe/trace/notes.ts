@@ -17,7 +17,7 @@ export function notesOf(spans: readonly Span[], { log, skipped, now }: Snapshot)
       'The first message did not pass a link, or the log has dropped it. What Jetlab sends itself passes no link.',
     );
 
-  const full = [...log.accounts].filter(({ messages }) => messages.droppedUntil >= from);
+  const full = [...log.programs].filter(({ messages }) => messages.droppedUntil >= from);
   if (full.length > 0) {
     const until = Math.max(...full.map(({ messages }) => messages.droppedUntil));
     notes.push(

@@ -1,4 +1,4 @@
-import type { Outcome } from '../call/model/call.ts';
+import type { CallOutcome } from '../call/model/call.ts';
 import type { CallRecord } from '../call/record.ts';
 import { addressOf, isSame, type Message } from './message.ts';
 import type { Tie } from './model/trace.ts';
@@ -26,7 +26,15 @@ const [APART_MS, MUCH_LONGER] = [15, 10];
 /** An equal message that nobody has got after this time has been lost. */
 const LOST_MS = 1_000;
 /** The outcomes of a publish that a stream may have stored without saying so. */
-const UNACKED = new Set<Outcome>(['sent', 'received', 'not-received', 'waiting', 'unanswered', 'unknown', 'answered']);
+const UNACKED = new Set<CallOutcome>([
+  'sent',
+  'received',
+  'not-received',
+  'waiting',
+  'unanswered',
+  'unknown',
+  'answered',
+]);
 
 const tieOf = (by: Tie['by'], isKnown: boolean): Tie => ({ by, where: null, certainty: isKnown ? 'known' : 'guess' });
 

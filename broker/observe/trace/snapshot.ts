@@ -163,7 +163,7 @@ export class Snapshot {
   mayBeHeard(send: CallRecord): boolean {
     if (send.outcome !== 'stored' || send.client.isOwn || this.log.followed.mark !== null) return true;
     const subjects = this.subjectsOf(send);
-    this.#subscribed ??= [...new Set([...this.log.accounts].flatMap(({ subscribed }) => [...subscribed.keys()]))];
+    this.#subscribed ??= [...new Set([...this.log.programs].flatMap(({ subscribed }) => [...subscribed.keys()]))];
     return this.#subscribed.some((pattern) => subjects.some((subject) => subjectMatches(subject, pattern)));
   }
 

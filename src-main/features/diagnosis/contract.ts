@@ -17,18 +17,18 @@ const OnPublish = z.object({
 
 /** Diagnoses why messages are stuck. Changes nothing and consumes no messages. */
 export const diagnosis = {
-  'doctor.consumer': command({ effect: 'read', input: OnConsumer, output: Verdict }),
-  'doctor.publish': command({ effect: 'read', input: OnPublish, output: Verdict }),
+  'diagnosis.consumer': command({ effect: 'read', input: OnConsumer, output: Verdict }),
+  'diagnosis.publish': command({ effect: 'read', input: OnPublish, output: Verdict }),
   /** What keeps a message in its stream, and what will delete it. */
-  'doctor.message': command({
+  'diagnosis.message': command({
     effect: 'read',
     input: z.object({ stream: z.string(), seq: StreamSequence }),
     output: Retention,
   }),
   /** Compares a stream with each origin that it mirrors or sources. */
-  'doctor.copies': command({ effect: 'read', input: z.object({ stream: z.string() }), output: z.array(CopyState) }),
+  'diagnosis.copies': command({ effect: 'read', input: z.object({ stream: z.string() }), output: z.array(CopyState) }),
   /** The servers' raw facts about a consumer or a publish, to be diagnosed here or on another machine. */
-  'doctor.case': command({ effect: 'read', input: z.union([OnConsumer, OnPublish]), output: DiagnosisCase }),
+  'diagnosis.case': command({ effect: 'read', input: z.union([OnConsumer, OnPublish]), output: DiagnosisCase }),
   /** Diagnoses such facts, with ways out that fit these servers and this login. */
-  'doctor.judge': command({ effect: 'read', input: DiagnosisCase, output: Verdict }),
+  'diagnosis.judge': command({ effect: 'read', input: DiagnosisCase, output: Verdict }),
 };

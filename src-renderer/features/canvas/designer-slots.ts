@@ -1,7 +1,7 @@
 import { canvasOf } from '#features/canvas/model/canvas-of.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import type { Slots } from '#renderer/state/slots.tsx';
 import { perform, refusalText } from './drawing/canvas-state.ts';
 import { CanvasGuide } from './drawing/CanvasGuide.tsx';
@@ -39,6 +39,6 @@ declare module '#renderer/state/slots.tsx' {
 
   interface SlotFunctions {
     /** The refusal for an element that must keep its name at present, or `null`. */
-    'canvas.refuseRename': (element: ElementId) => Outcome | null;
+    'canvas.refuseRename': (element: ElementId) => OffersOrRefusal | null;
   }
 }

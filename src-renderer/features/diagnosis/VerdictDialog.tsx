@@ -22,7 +22,7 @@ import { Skeleton } from '#renderer/ui/Skeleton.tsx';
 import styles from './VerdictDialog.module.css';
 
 /** What a diagnosis is about: an asset, a consumer, or publishing on a subject. */
-export type Question = Asset | InputOf<'doctor.consumer'> | InputOf<'doctor.publish'>;
+export type Question = Asset | InputOf<'diagnosis.consumer'> | InputOf<'diagnosis.publish'>;
 
 export function assetOf(context: Exclude<Question, { subject: string }>): Asset {
   return 'kind' in context ? context : { kind: 'consumer', ...context };
@@ -45,8 +45,8 @@ export function VerdictDialog({ of, onClose }: VerdictDialogProps) {
   const isSubject = 'subject' in of;
   const [longRuns, setLongRuns] = useState(0);
   const asset = isSubject ? undefined : { ...assetOf(of), ...(longRuns > 0 && { watchMs: LONG_WATCH_MS }) };
-  const assetAnswer = useAnswer('doctor.thing', asset, { again: longRuns });
-  const publish = useAnswer('doctor.publish', isSubject ? of : undefined);
+  const assetAnswer = useAnswer('diagnosis.asset', asset, { again: longRuns });
+  const publish = useAnswer('diagnosis.publish', isSubject ? of : undefined);
   const { answer, error, isCurrent } = isSubject ? publish : assetAnswer;
   return (
     <Dialog

@@ -7,7 +7,7 @@ import { assetOf, VerdictDialog, type Question } from './VerdictDialog.tsx';
 
 /** Diagnoses why an asset does not work, or why a message on a subject is not stored. */
 export const diagnose = defineAction<Question>({
-  id: 'doctor.diagnose',
+  id: 'diagnosis.diagnose',
   icon: 'search',
   kind: 'plain',
   reads: true,
@@ -26,7 +26,7 @@ export const diagnose = defineAction<Question>({
  * Returns a Diagnose entry for the command palette for each node and each stream. The Diagnose entries for consumers
  * are created elsewhere, together with the other consumer actions.
  */
-export function doctorOffers(world: World): Offer[] {
+export function diagnosisOffers(world: World): Offer[] {
   const assets = [
     ...(world.lab?.nodes ?? []).map(({ name }): Asset => ({ kind: 'node', node: name })),
     ...(world.streams ?? []).map(({ name }): Asset => ({ kind: 'stream', stream: name })),

@@ -1,3 +1,3 @@
 /** Diagnoses why a node, stream or consumer is stuck. */
-export { diagnose, doctorOffers } from './diagnose.tsx';
+export { diagnose, diagnosisOffers } from './diagnose.tsx';
 export { RemedyView } from './VerdictDialog.tsx';

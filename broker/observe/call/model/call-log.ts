@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Call, CallKind, Outcome } from './call.ts';
+import { Call, CallKind, CallOutcome } from './call.ts';
 
 export const DEFAULT_LOG_MB = 64;
 
@@ -17,7 +17,7 @@ export const CallFilter = z.object({
   /** Text in the row, its headers or its payloads, in any letter case. */
   search: text.optional(),
   kind: CallKind.optional(),
-  outcome: Outcome.optional(),
+  outcome: CallOutcome.optional(),
   errors: z.boolean().optional(),
   /** Milliseconds since the epoch. */
   since: z.number().optional(),

@@ -5,7 +5,7 @@ export const CallKind = z.enum(['connection', 'subscribe', 'publish', 'request',
 export type CallKind = z.infer<typeof CallKind>;
 
 /** What the wire shows of a call's end. */
-export const Outcome = z.enum([
+export const CallOutcome = z.enum([
   /** An answer is due, or a pull is open. */
   'waiting',
   /** An answer is overdue, or the connection ended without one. */
@@ -46,7 +46,7 @@ export const Outcome = z.enum([
   /** A pull is over. */
   'ended',
 ]);
-export type Outcome = z.infer<typeof Outcome>;
+export type CallOutcome = z.infer<typeof CallOutcome>;
 
 /** `open`: no result yet. `unknown`: the log cannot tell. "Errors only" shows `warning` and `error`. */
 export const Level = z.enum(['ok', 'open', 'unknown', 'warning', 'error']);
@@ -71,7 +71,7 @@ export const Call = z.object({
   target: z.string(),
   /** More on the target: "charge, delivery 2", "queue workers". */
   targetNote: z.string(),
-  outcome: Outcome,
+  outcome: CallOutcome,
   level: Level,
   /** The outcome in words: "stored", "nak 300 ms", "error 10065". */
   result: z.string(),

@@ -24,7 +24,7 @@ export async function listCallers(log: CallLog): Promise<{ programs: Caller[]; f
     if (isProblem(levelOf(call))) own.errors++;
     if (call.operation === 'skipped') own.skipped += call.count;
   });
-  for (const { clients } of log.accounts) for (const client of clients) countsOf(client);
+  for (const { clients } of log.programs) for (const client of clients) countsOf(client);
 
   const byLabel = Map.groupBy(counts, ([client]) => client.label);
   const programs = [...byLabel].map(([name, all]): Caller => {
@@ -35,8 +35,8 @@ export async function listCallers(log: CallLog): Promise<{ programs: Caller[]; f
     const latest = (timeOf: (client: Client) => number) =>
       clients.reduce((max, client) => Math.max(max, timeOf(client)), 0);
     const droppedUntil = latest((client) => {
-      const account = log.accountOf(client);
-      return Math.max(account?.setUp.droppedUntil ?? 0, account?.messages.droppedUntil ?? 0);
+      const memory = log.programOf(client);
+      return Math.max(memory?.setUp.droppedUntil ?? 0, memory?.messages.droppedUntil ?? 0);
     });
     return {
       name,

@@ -1,13 +1,13 @@
 import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import { formatLength } from '#basics/text/elapsed.ts';
-import type { Call, Level, Outcome } from '../model/call.ts';
+import type { Call, Level, CallOutcome } from '../model/call.ts';
 import { kindOf } from '../operations.ts';
 import { entryOf } from '../read/subjects.ts';
 import type { CallRecord } from '../record.ts';
 
 type Words = [main: string, note?: string | undefined];
 
-const LEVELS: Partial<Record<Outcome, Level>> = {
+const LEVELS: Partial<Record<CallOutcome, Level>> = {
   waiting: 'open',
   unknown: 'unknown',
   'not-received': 'warning',

@@ -13,7 +13,7 @@ const MAX_MISTAKES = 50;
 export async function findMistakes(log: CallLog, streams: readonly StreamSubjects[]): Promise<CallMistake[]> {
   const tally = new Tally();
   await visitInTurns(log.calls, (call) => tally.take(call));
-  const listeners = [...log.accounts].flatMap(({ subscribed }) =>
+  const listeners = [...log.programs].flatMap(({ subscribed }) =>
     [...subscribed].map(([subject, { label }]) => ({ who: label, subject })),
   );
   const stored = streams.flatMap(({ name, subjects }) =>

@@ -126,8 +126,8 @@ export class Receipts {
     const mayBeHidden = this.#log.unreadable.some(({ from, to }) => from <= call.at && call.at <= to);
     if (taker !== undefined || (this.#mapped.get(call.subject) ?? 0) > call.at || mayBeHidden) return;
     const matches = (pattern: string) => subjectMatches(call.subject, pattern);
-    for (const account of this.#log.accounts) {
-      if (missingUntil(account) >= call.at && [...account.subscribed.keys()].some(matches)) return;
+    for (const memory of this.#log.programs) {
+      if (missingUntil(memory) >= call.at && [...memory.subscribed.keys()].some(matches)) return;
     }
     call.outcome = 'not-received';
   }

@@ -70,11 +70,11 @@ export class Tally {
       const messages = received || sent;
       if (!kind.endsWith('-per-message')) return [{ ...group, messages }];
       const lastsMs = (calls.at(-1)?.at ?? 0) - (calls[0]?.at ?? 0);
-      const isHabit =
+      const isRepeated =
         kind === 'connection-per-message'
           ? lastsMs < CONNECTS_WITHIN_MS * calls.length
           : messages >= MIN_REPEATS && calls.length >= messages / 2 && (kind === 'info-per-message' || isChurn(calls));
-      return calls.length >= MIN_REPEATS && isHabit ? [{ ...group, messages }] : [];
+      return calls.length >= MIN_REPEATS && isRepeated ? [{ ...group, messages }] : [];
     });
   }
 

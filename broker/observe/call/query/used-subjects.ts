@@ -19,8 +19,8 @@ export async function usedSubjectsOf(log: CallLog, program: string): Promise<Use
   await visitInTurns(log.calls, (call) => {
     const { client, operation, subject, consumer, stream } = call;
     if (client.label !== program && client.program !== program) return;
-    const account = log.accountOf(client);
-    const lacksSome = account !== undefined && account.setUp.droppedUntil + missingUntil(account) > 0;
+    const memory = log.programOf(client);
+    const lacksSome = memory !== undefined && memory.setUp.droppedUntil + missingUntil(memory) > 0;
     if (lacksSome || client.unreadable !== null) used.isWhole = false;
     used.calls++;
     const name = consumer?.config?.isDurable === false ? '*' : consumer?.name;

@@ -180,7 +180,7 @@ export class CallReader {
 
     const call = this.#log.begin(this.#client, 'receive', subject, 'received', frame);
     // After skipped messages, an answer without a request says nothing about the program.
-    const isStray = subscription?.isInbox === true && (this.#log.accountOf(this.#client)?.skippedUntil ?? 0) > 0;
+    const isStray = subscription?.isInbox === true && (this.#log.programOf(this.#client)?.skippedUntil ?? 0) > 0;
     call.isFolded = isStray || subject.startsWith('$SRV.');
     if (reply !== null) this.#requests.received(reply, call);
     return call;

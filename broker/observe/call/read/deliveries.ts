@@ -55,7 +55,7 @@ export function recordAck(log: CallLog, client: Client, frame: Frame, info: Deli
     call = log.begin(client, 'ack', frame.subject, ack.is === 'progress' ? 'sent' : OUTCOMES[ack.is], frame);
     Object.assign(call, { consumer, stream: consumer.stream, sequence: info.streamSeq, count: info.attempt });
     // After skipped messages, an ack without a delivery says nothing about the program.
-    call.isFolded = (log.accountOf(client)?.skippedUntil ?? 0) > 0;
+    call.isFolded = (log.programOf(client)?.skippedUntil ?? 0) > 0;
     return noteAnswer(call, ack);
   }
   const at = log.add(call, frame);

@@ -94,7 +94,7 @@ export class Subscriptions {
   useAsInbox(subscription: Subscription | undefined): void {
     if (subscription === undefined || subscription.isInbox) return;
     subscription.isInbox = true;
-    this.#log.accountOf(this.#client)?.subscribed.delete(subscription.call.subject);
+    this.#log.programOf(this.#client)?.subscribed.delete(subscription.call.subject);
     if (subscription.call.outcome !== 'denied') this.#log.fold(subscription.call);
   }
 

@@ -13,7 +13,7 @@ import type { Driver } from './drivers.ts';
 
 /*
  * A generated program is a list of commands, one a line, which a driver runs with its client library. For each it prints
- * what the library has reported, or `unsure` if the call failed or the connection broke meanwhile. These books are the
+ * what the library has reported, or `unsure` if the call failed or the connection broke meanwhile. This log is the
  * oracle: they owe nothing to the links.
  */
 
@@ -45,12 +45,12 @@ export function commandsOf(name: string, seed: number, count: number): string[] 
 }
 
 /**
- * Runs a generated program, and holds the call log against its books.
+ * Runs a generated program, and holds the call log against its own log.
  *
  * @param options.killAt the command during which the program's node is killed
  * @returns how many calls were compared
  */
-export async function compareWithBooks(
+export async function compareWithOwnLog(
   lab: TestCluster,
   built: ReturnType<Driver['build']>,
   { name, commands, killAt }: { name: string; commands: string[]; killAt?: number },
@@ -62,13 +62,13 @@ export async function compareWithBooks(
   });
   const exited = once(child, 'exit');
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
-  const books: string[] = [];
+  const ownLog: string[] = [];
   try {
     expect((await lines.next()).value).toBe('ready');
     for (const [at, command] of commands.entries()) {
       child.stdin.write(`${command}\n`);
       if (at === killAt) await lab.kill('n1');
-      books.push(String((await lines.next()).value));
+      ownLog.push(String((await lines.next()).value));
       // Lets the elections end, or most of the remaining commands would fail at once.
       if (killAt !== undefined && at === killAt + 3) await hasLeaders(lab, name);
     }
@@ -83,13 +83,13 @@ export async function compareWithBooks(
   });
   const nodes = new Set(calls.map(({ node }) => node));
   expect(nodes.size, 'the nodes that it used').toBe(killAt === undefined ? 1 : 2);
-  return compare(name, commands, books, calls);
+  return compare(name, commands, ownLog, calls);
 }
 
-/** The log has each call of the books, in their order. It has no other, except for commands whose end is unsure. */
-function compare(name: string, commands: string[], books: string[], calls: Call[]): number {
-  const expected = commands.flatMap((line, at) => rowsOf(name, line, books[at] ?? ''));
-  const unsure = commands.filter((_, at) => books[at] === 'unsure').map((line) => line.split(' ')[0] ?? '');
+/** The log has each call of its own log, in their order. It has no other, except for commands whose end is unsure. */
+function compare(name: string, commands: string[], ownLog: string[], calls: Call[]): number {
+  const expected = commands.flatMap((line, at) => rowsOf(name, line, ownLog[at] ?? ''));
+  const unsure = commands.filter((_, at) => ownLog[at] === 'unsure').map((line) => line.split(' ')[0] ?? '');
   const compared = new Set([...Object.values(OPERATIONS), 'handle']);
   const rows = calls.filter(({ operation, target }) => compared.has(operation) && !target.startsWith('KV_'));
   // Deliveries can arrive before the fetch that takes them, so their place among the other calls is not compared.
@@ -104,19 +104,19 @@ function compare(name: string, commands: string[], books: string[], calls: Call[
     const others = found.filter((row) => row !== wanted[at] || at++ < 0);
     expect(wanted.slice(at), 'calls that the log lacks').toEqual([]);
     // A fetch takes up to three messages, and a client can try a call three times.
-    expect(others.length, `calls that the books lack: ${others.join(', ')}`).toBeLessThanOrEqual(3 * unsure.length);
+    expect(others.length, `calls that its own log lacks: ${others.join(', ')}`).toBeLessThanOrEqual(3 * unsure.length);
   }
   return expected.length;
 }
 
-function rowsOf(name: string, line: string, book: string): string[] {
+function rowsOf(name: string, line: string, reported: string): string[] {
   const [command = '', word = ''] = line.split(' ');
-  if (book === 'unsure') return [];
+  if (reported === 'unsure') return [];
   if (command !== 'fetch') {
     const target = OPERATIONS[command]?.endsWith('key') ? `${name}/${word}` : word;
-    return [`${OPERATIONS[command]} ${target} ${book}`];
+    return [`${OPERATIONS[command]} ${target} ${reported}`];
   }
-  const handled = book.split(' ').slice(1).filter(Boolean);
+  const handled = reported.split(' ').slice(1).filter(Boolean);
   return handled
     .map((each) => each.split('/'))
     .map(([seq, delivery, answer = '']) => `handle ${seq}/${delivery} ${ANSWERS[answer]}`);
@@ -124,7 +124,7 @@ function rowsOf(name: string, line: string, book: string): string[] {
 
 function rowOf({ operation, target, outcome, sequence, delivery }: Call): string {
   if (operation === 'handle') return `handle ${sequence}/${delivery} ${outcome}`;
-  // Who received a publish is not in the books.
+  // Who received a publish is not in its own log.
   if (outcome === 'not-received') return `${operation} ${target} sent`;
   return [operation, target, outcome, ...(sequence === null ? [] : [sequence])].join(' ');
 }

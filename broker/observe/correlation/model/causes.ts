@@ -1,6 +1,6 @@
 import { countBefore } from './block-index.ts';
 import { formOf, keyOf, placeOf, type Place } from './ids.ts';
-import { Habit, MIN_SAMPLES } from './output-stats.ts';
+import { OutputStats, MIN_SAMPLES } from './output-stats.ts';
 import { turnOf } from './turns.ts';
 import { endOf, isOpenAt, nearest, Work, type Input, type Match, type Output } from './work.ts';
 
@@ -34,7 +34,7 @@ interface Candidate<I> {
   proofs: Match<I>[];
 }
 
-/** A habit is read from so many outputs of one kind, among so many on each side. It holds for a block of outputs. */
+/** Statistics are taken of so many outputs of one kind, among so many on each side. They hold for a block of outputs. */
 const [SAMPLE, SAMPLED_WITHIN, SAMPLED_BLOCK] = [48, 256, 64];
 /** An output this soon after an answer can still come from the handler that gave it. */
 const AFTER_ANSWER_MS = 20;
@@ -50,7 +50,7 @@ const LONG_AFTER_ANSWER_MS = 2_000;
 /** Ties the outputs of a program to its inputs. It reads only the messages around those that it is asked about. */
 export class Causes<I extends Input, O extends Output> {
   readonly #work: Work<I, O>;
-  readonly #habits = new Map<string, Habit<I, O>>();
+  readonly #stats = new Map<string, OutputStats<I, O>>();
   readonly #causes = new Map<O, Cause<I> | null>();
 
   /** Both lists are in the order of time. They can be of several connections that may belong to one process. */
@@ -72,14 +72,14 @@ export class Causes<I extends Input, O extends Output> {
 
   #byTime(output: O): Cause<I> | null {
     const input = this.#work.onlyOpenAt(output);
-    return input && this.#habitOf(output).followsInputs ? { inputs: [input], by: 'time', certainty: 'guess' } : null;
+    return input && this.#statsOf(output).followsInputs ? { inputs: [input], by: 'time', certainty: 'guess' } : null;
   }
 
   #byId(output: O): Cause<I> | null {
     const all = this.#candidatesOf(output);
     if (all.length === 0) return null;
-    const habit = this.#habitOf(output);
-    const left = this.#narrow(all, output, habit).sort(
+    const stats = this.#statsOf(output);
+    const left = this.#narrow(all, output, stats).sort(
       (a, b) =>
         Number(isOpenAt(b.input, output.at)) - Number(isOpenAt(a.input, output.at)) ||
         b.proofs.length - a.proofs.length ||
@@ -92,13 +92,13 @@ export class Causes<I extends Input, O extends Output> {
     if (rivals.length > 0 && matches.every(({ isCommon }) => isCommon)) return null;
     const shown = proofs.length > 0 ? proofs : matches;
     const by = placeOf((shown.find(({ mark }) => mark > 0) ?? shown[0])?.field ?? 0);
-    const isUsual = habit.size < MIN_SAMPLES || habit.answersLast || habit.covers(input.kind);
+    const isUsual = stats.size < MIN_SAMPLES || stats.answersLast || stats.covers(input.kind);
     const isPlausible =
       isUsual || (input.until === null && input.program === output.program) || proofs.some(({ isUnique }) => !isUnique);
-    if (habit.isOvertaken(input, output)) return null;
+    if (stats.isOvertaken(input, output)) return null;
     const alone = (certainty: Cause<I>['certainty']) => ({ inputs: [input], by, certainty });
     if (proofs.length === 0) return alone('guess');
-    if (!isPlausible || this.#mayActOnItsOwn(first, output, habit)) return alone('likely');
+    if (!isPlausible || this.#mayActOnItsOwn(first, output, stats)) return alone('likely');
     if (rivals.length === 0) return alone('known');
     if (rivals.every((rival) => rival.input.message === input.message)) return alone('message');
     const batch = this.#batchOf(left, output);
@@ -108,15 +108,15 @@ export class Causes<I extends Input, O extends Output> {
   /** The inputs that share an id with an output. Ids that are common count only if there are no others. */
   #candidatesOf(output: O): Candidate<I>[] {
     if (this.#work.matchesOf(output).length === 0) return [];
-    const habit = this.#habitOf(output);
-    const all = this.#work.matchesOf(output).filter((match) => habit.mayBeId(match));
+    const stats = this.#statsOf(output);
+    const all = this.#work.matchesOf(output).filter((match) => stats.mayBeId(match));
     const gather = (matches: readonly Match<I>[]) => {
       const candidates = new Map<I, Candidate<I>>();
       for (const match of matches) {
-        const turn = match.isUnique ? null : turnOf(match, output, habit, this.#work);
+        const turn = match.isUnique ? null : turnOf(match, output, stats, this.#work);
         // Two open holders of a common id are enough to show that it ties to neither.
         for (const input of turn ? [turn] : match.isCommon ? openOf(match, output).slice(-2) : match.inputs) {
-          const weight = this.#weigh(match, input, output, habit, turn !== null);
+          const weight = this.#weigh(match, input, output, stats, turn !== null);
           if (weight === 'none') continue;
           const candidate = candidates.get(input) ?? { input, matches: [], proofs: [] };
           candidate.matches.push(match);
@@ -131,7 +131,13 @@ export class Causes<I extends Input, O extends Output> {
   }
 
   /** What it says that an input has an id of the output. */
-  #weigh(match: Match<I>, input: I, output: O, habit: Habit<I, O>, isItsTurn: boolean): 'proof' | 'hint' | 'none' {
+  #weigh(
+    match: Match<I>,
+    input: I,
+    output: O,
+    stats: OutputStats<I, O>,
+    isItsTurn: boolean,
+  ): 'proof' | 'hint' | 'none' {
     const { mark, field, isUnique, holders } = match;
     const isOpen = isOpenAt(input, output.at);
     const wasSentBefore = () => this.#work.wasSent(mark, output.program, holders[0]?.at ?? 0);
@@ -139,17 +145,17 @@ export class Causes<I extends Input, O extends Output> {
     if (input.program !== output.program && (mark < 0 || !isUnique || wasSentBefore())) return 'none';
     if (input.program !== output.program && !isOpen) return 'hint';
     if (!isUnique) return isItsTurn ? 'proof' : 'hint';
-    if (habit.identifies(match))
-      return formOf(field) === 'number' && habit.column(field).mayBeCounted ? 'hint' : 'proof';
+    if (stats.identifies(match))
+      return formOf(field) === 'number' && stats.column(field).mayBeCounted ? 'hint' : 'proof';
     // All outputs nearby have this value. It is an id if there is only one output, or if one input caused them all.
     const isFresh =
       formOf(field) === 'random' &&
-      (habit.size === 1 || (output.at - input.at < FAN_OUT_MS && !this.#work.hasLater(input, output)));
+      (stats.size === 1 || (output.at - input.at < FAN_OUT_MS && !this.#work.hasLater(input, output)));
     return mark > 0 && (isOpen || isFresh) ? 'proof' : 'none';
   }
 
   /** Rules out candidates, step by step. A step that would leave none is skipped. */
-  #narrow(all: Candidate<I>[], output: O, habit: Habit<I, O>): Candidate<I>[] {
+  #narrow(all: Candidate<I>[], output: O, stats: OutputStats<I, O>): Candidate<I>[] {
     const isAnswered = ({ input }: Candidate<I>) => input.until !== null && input.until < output.at;
     const steps: ((candidate: Candidate<I>, others: Candidate<I>[]) => boolean)[] = [
       // It only names the same cause as the output, as in a `causationId`, and that cause is still open.
@@ -165,7 +171,7 @@ export class Causes<I extends Input, O extends Output> {
       (own, others) =>
         isAnswered(own) &&
         others.some((other) => !isAnswered(other)) &&
-        (own.input.isDropped || habit.answersLast || this.#didItsWork(own, output)),
+        (own.input.isDropped || stats.answersLast || this.#didItsWork(own, output)),
       // Another input has all its ids, and one more.
       (own, others) => others.some((other) => this.#hasMoreIds(other, own, output)),
       // It has only a value that others have too, and another input has an id of its own.
@@ -178,11 +184,11 @@ export class Causes<I extends Input, O extends Output> {
         others.some(
           ({ input: other }) =>
             other.kind !== input.kind &&
-            MUCH_SOONER * Math.max(habit.delayAfter(other.kind), output.at - other.at) < output.at - input.at,
+            MUCH_SOONER * Math.max(stats.delayAfter(other.kind), output.at - other.at) < output.at - input.at,
         ),
       // Such outputs also come without this kind of input, but never without another.
       ({ input }, others) =>
-        habit.doesWithout(input.kind) && others.some((other) => !habit.doesWithout(other.input.kind)),
+        stats.doesWithout(input.kind) && others.some((other) => !stats.doesWithout(other.input.kind)),
     ];
     return steps.reduce((left, isRuledOut) => {
       const kept = left.length < 2 ? left : left.filter((candidate) => !isRuledOut(candidate, left));
@@ -191,12 +197,12 @@ export class Causes<I extends Input, O extends Output> {
   }
 
   /** Whether something that the wire does not show can be the cause: a timer, a call by HTTP, a look into a cache. */
-  #mayActOnItsOwn({ input, proofs }: Candidate<I>, output: O, habit: Habit<I, O>): boolean {
+  #mayActOnItsOwn({ input, proofs }: Candidate<I>, output: O, stats: OutputStats<I, O>): boolean {
     if (isOpenAt(input, output.at)) return false;
-    if (habit.isTimer || (input.isWatched && this.#work.isAnswering(output))) return true;
+    if (stats.isTimer || (input.isWatched && this.#work.isAnswering(output))) return true;
     if (output.at - (input.until ?? output.at) > LONG_AFTER_ANSWER_MS) return true;
     const isLate = output.at - (input.until ?? input.at) > ON_ITS_OWN_MS;
-    if (isLate && (habit.size < MIN_SAMPLES || !habit.covers(input.kind))) return true;
+    if (isLate && (stats.size < MIN_SAMPLES || !stats.covers(input.kind))) return true;
     return (
       (isLate || input.isWatched) && proofs.every(({ mark }) => this.#work.wasSent(mark, output.program, input.at))
     );
@@ -238,21 +244,21 @@ export class Causes<I extends Input, O extends Output> {
     return batch.map(({ input }) => input);
   }
 
-  #habitOf(output: O): Habit<I, O> {
+  #statsOf(output: O): OutputStats<I, O> {
     const { outputs } = this.#work;
     const block = Math.floor(countBefore(outputs, output.at) / SAMPLED_BLOCK);
     const key = `${block} ${output.program} ${output.kind}`;
-    let habit = this.#habits.get(key);
-    if (habit !== undefined) return habit;
+    let stats = this.#stats.get(key);
+    if (stats !== undefined) return stats;
     const middle = (block + 0.5) * SAMPLED_BLOCK;
     const sample = outputs
       .slice(Math.max(0, middle - SAMPLED_WITHIN), middle + SAMPLED_WITHIN)
       .filter(({ program, kind }) => program === output.program && kind === output.kind);
     const centre = countBefore(sample, outputs[Math.min(middle, outputs.length - 1)]?.at ?? 0);
     const first = Math.max(0, Math.min(centre - SAMPLE / 2, sample.length - SAMPLE));
-    habit = new Habit(this.#work, sample.slice(first, first + SAMPLE));
-    this.#habits.set(key, habit);
-    return habit;
+    stats = new OutputStats(this.#work, sample.slice(first, first + SAMPLE));
+    this.#stats.set(key, stats);
+    return stats;
   }
 }
 

@@ -13,7 +13,7 @@ const SHORTEST_TIMER_MS = 50;
  * How a program usually sends one kind of output, from a sample of its outputs around one time. One shared id can be a
  * constant, an amount or a counter. The neighbours tell which.
  */
-export class Habit<I extends Input, O extends Output> {
+export class OutputStats<I extends Input, O extends Output> {
   readonly size: number;
   readonly #work: Work<I, O>;
   readonly #sample: readonly O[];

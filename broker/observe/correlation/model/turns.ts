@@ -1,4 +1,4 @@
-import type { Habit } from './output-stats.ts';
+import type { OutputStats } from './output-stats.ts';
 import { isOpenAt, type Input, type Match, type Output, type Work } from './work.ts';
 
 /** So many earlier holders of an id are checked for an output each. */
@@ -16,19 +16,19 @@ type OutputsIn = (from: number, to: number) => Output[];
 export function turnOf<I extends Input, O extends Output>(
   match: Match<I>,
   output: O,
-  habit: Habit<I, O>,
+  stats: OutputStats<I, O>,
   work: Work<I, O>,
 ): I | null {
   const { mark, field, holders, inputs, isCommon } = match;
   const outputsIn: OutputsIn = (from, to) =>
     work.outputsWith(mark, from, to).filter(({ kind }) => kind === output.kind);
   const open = inputs.filter((input) => isOpenAt(input, output.at));
-  if (open.length === 0) return isCommon || !habit.column(field).varies ? null : lastInTurn(match, outputsIn);
+  if (open.length === 0) return isCommon || !stats.column(field).varies ? null : lastInTurn(match, outputsIn);
 
   const near = holders.slice(Math.max(0, inputs.length - CHECKED_HOLDERS), inputs.length + 1);
   // The last round of a loop sends nothing.
   const done = near.filter((holder) => !holder.isDropped && holder.until !== Infinity && holder !== holders.at(-1));
-  if (!habit.isAlwaysWithin(field) || done.some(({ at, until }) => outputsIn(at, until ?? at).length === 0))
+  if (!stats.isAlwaysWithin(field) || done.some(({ at, until }) => outputsIn(at, until ?? at).length === 0))
     return null;
   if (open.length === 1 || isLoop(open, near, outputsIn)) return open.at(-1) ?? null;
   return open.length <= CHECKED_HOLDERS ? firstAnswered(open, inputs, outputsIn) : null;

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { Level, Outcome } from '../../call/model/call.ts';
+import { Level, CallOutcome } from '../../call/model/call.ts';
 
 /** A trace with more spans is cut. */
 export const MAX_SPANS = 5_000;
@@ -78,7 +78,7 @@ export const Span = z.object({
   at: z.number(),
   /** `null` while it goes on. */
   endedAt: z.number().nullable(),
-  outcome: z.union([Outcome, Fate]),
+  outcome: z.union([CallOutcome, Fate]),
   level: Level,
   /** The outcome in words: "stored ORDERS #3", "nak 300 ms". */
   result: z.string(),

@@ -6,7 +6,7 @@ import type { Span, SpanTree } from '../model/trace.ts';
 import { GeneratedSystem, type SystemKind } from './generated-system.ts';
 
 export interface TieFigures {
-  /** The messages that a handler has sent, by the books. Each attempt counts. */
+  /** The messages that a handler has sent, by its own log. Each attempt counts. */
   ties: number;
   /** Those that a trace has beneath the right message, not as a guess. */
   found: number;
@@ -15,11 +15,11 @@ export interface TieFigures {
   guessedRight: number;
   /** Those that are not found, although the program got only one message with their id. */
   missed: number;
-  /** The ties of any kind that are shown as known, and that the books contradict. */
+  /** The ties of any kind that are shown as known, and that its own log contradicts. */
   wrong: string[];
 }
 
-/** Runs a generated system, asks for the trace of each order, and holds the ties against the system's books. */
+/** Runs a generated system, asks for the trace of each order, and holds the ties against its own log. */
 export async function compareTies(
   lab: TestCluster,
   kind: SystemKind,
@@ -29,7 +29,7 @@ export async function compareTies(
   await using system = new GeneratedSystem(kind, seed);
   const urls = [lab.urls].flat();
   await system.start(urls, urls.length);
-  const own = await connect({ servers: urls, name: 'jetlab-books', reconnectTimeWait: 50 });
+  const own = await connect({ servers: urls, name: 'jetlab-own-log', reconnectTimeWait: 50 });
   const manager = await jetstreamManager(own, { timeout: 1_000 });
   await system.sendOrders(orders, async (order) => {
     if (!kind.killsLeader || order !== orders >> 1) return;
@@ -51,8 +51,8 @@ export async function compareTies(
   const figures: TieFigures = { ties: 0, found: 0, guessed: 0, guessedRight: 0, missed: 0, wrong: [] };
   const seen = new Set<number>();
   for (const [call, { tag, isSent }] of tags) {
-    if (isSent && system.books.has(tag)) figures.ties++;
-    if (isSent && system.books.get(tag)?.alike.size === 1) figures.missed++;
+    if (isSent && system.ownLog.has(tag)) figures.ties++;
+    if (isSent && system.ownLog.get(tag)?.alike.size === 1) figures.missed++;
     if (seen.has(call)) continue;
     const tree = (await lab.host.calls.trace({
       start: { call },
@@ -72,7 +72,7 @@ function judge(
   span: Span,
   spans: Span[],
   tagOf: (span: Span) => string | undefined,
-  { books }: GeneratedSystem,
+  { ownLog }: GeneratedSystem,
   figures: TieFigures,
 ): void {
   let parent = spans[span.parent ?? -1];
@@ -81,19 +81,19 @@ function judge(
   for (; parent?.kind === 'stored'; parent = spans[parent.parent ?? -1]) certainties.push(parent.tie?.certainty);
   const tag = tagOf(span);
   if (parent === undefined || parent.call === null || tag === undefined) return;
-  const cause = span.kind === 'send' ? books.get(tag) : { tag, delivery: null };
+  const cause = span.kind === 'send' ? ownLog.get(tag) : { tag, delivery: null };
   const isOfMessage = cause?.tag === tagOf(parent);
   const isRight =
     isOfMessage && (span.tie?.certainty !== 'known' || (cause?.delivery ?? parent.delivery) === parent.delivery);
   const isGuess = certainties.includes('guess');
   if (!isGuess && !isRight)
     figures.wrong.push(
-      `${span.program} ${span.name} ${tag} beneath ${tagOf(parent)} ${parent.name}, by ${span.tie?.by}; the books have ${JSON.stringify(cause)}`,
+      `${span.program} ${span.name} ${tag} beneath ${tagOf(parent)} ${parent.name}, by ${span.tie?.by}; its own log has ${JSON.stringify(cause)}`,
     );
   if (span.kind !== 'send' || cause === undefined) return;
   if (isGuess) [figures.guessed, figures.guessedRight] = [figures.guessed + 1, figures.guessedRight + Number(isRight)];
   else if (isRight)
-    [figures.found, figures.missed] = [figures.found + 1, figures.missed - Number(books.get(tag)?.alike.size === 1)];
+    [figures.found, figures.missed] = [figures.found + 1, figures.missed - Number(ownLog.get(tag)?.alike.size === 1)];
 }
 
 /** The tag of each call that has a message of the system, oldest first. */

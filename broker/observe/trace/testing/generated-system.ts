@@ -6,7 +6,7 @@ import { connect, headers, type MsgHdrs, type NatsConnection } from '@nats-io/tr
 import fc from 'fast-check';
 
 /*
- * A system of three to six programs that keeps its own books of cause and effect.
+ * A system of three to six programs that keeps its own log of cause and effect.
  *
  * Each message has a tag, by which a test knows it again in the call log. A tag has only letters and is never repeated in
  * another message, so it is no evidence for a tie.
@@ -42,7 +42,7 @@ type Context = { id: string | number | null; traceId: string | null };
 
 export class GeneratedSystem implements AsyncDisposable {
   /** For the tag of each message that a handler has sent, what it was handling. */
-  readonly books = new Map<string, Handled>();
+  readonly ownLog = new Map<string, Handled>();
   /** The tags of the first program's messages. */
   readonly roots: string[] = [];
   /** The names of the programs, and the streams between them. */
@@ -168,7 +168,7 @@ export class GeneratedSystem implements AsyncDisposable {
         .map((digit) => String.fromCodePoint(97 + Number.parseInt(digit, 26)))
         .join('');
       if (cause === null) this.roots.push(tag);
-      else this.books.set(tag, cause);
+      else this.ownLog.set(tag, cause);
       const passed = {
         ...(traceId !== null && { traceparent: `00-${traceId}-${randomBytes(8).toString('hex')}-01` }),
         ...(this.#kind.ids === 'header' && { 'Correlation-Id': String(id) }),

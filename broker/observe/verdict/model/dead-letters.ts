@@ -1,5 +1,5 @@
 import type { Tally } from './tally.ts';
-import type { Book, Entry } from './work-records.ts';
+import type { WorkRecord, Entry } from './work-records.ts';
 
 /**
  * For an input whose result is missing from `stream`, returns whether the worker has set the input aside. "Set aside"
@@ -7,7 +7,12 @@ import type { Book, Entry } from './work-records.ts';
  * message is a copy of the input, it is a dead letter, so nothing is lost. Otherwise it might be just an error report,
  * so `tally` counts the input as impossible to judge.
  */
-export function judgeSetAside({ matches, last }: Entry, stream: string, { entries }: Book, tally: Tally): boolean {
+export function judgeSetAside(
+  { matches, last }: Entry,
+  stream: string,
+  { entries }: WorkRecord,
+  tally: Tally,
+): boolean {
   const others = matches.filter(
     ({ message, delivery, by }) =>
       message.stream !== stream && message.sequences.length > 0 && delivery === last && by !== 'guess',

@@ -3,12 +3,12 @@ import { isInPeriod, type Evidence } from './evidence.ts';
 import { addLost, contentOf } from './judge-work.ts';
 import { between, redeliveriesOf, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
-import type { Books } from './work-records.ts';
+import type { WorkRecords } from './work-records.ts';
 
 const MAY_BE_NEW = 'whether it was new: it had the Nats-Msg-Id of an earlier message, and another subject or payload';
 
 interface Context {
-  results: Books['results'];
+  results: WorkRecords['results'];
   redeliveries: ReturnType<typeof redeliveriesOf>;
   /** The deliveries that reached the programs, by the hash of their content. */
   arrived: Map<number | null, Delivery[]>;
@@ -29,7 +29,12 @@ interface Reuse {
  * Finds messages that a stream dropped as duplicates although they were new: they had the id of another message.
  * Returns how many there are in the judged period.
  */
-export function judgeIds(messages: readonly Message[], { results }: Books, evidence: Evidence, tally: Tally): number {
+export function judgeIds(
+  messages: readonly Message[],
+  { results }: WorkRecords,
+  evidence: Evidence,
+  tally: Tally,
+): number {
   const { ledger, programs } = evidence;
   const arrived = Map.groupBy(
     ledger.taken.filter(({ hasArrived, program }) => hasArrived && programs.includes(program)),

@@ -2,7 +2,7 @@ import { isKeyWrite, type Sent } from '../../program/model/ledger.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import type { Tally } from './tally.ts';
 import type { Lease } from './verdict.ts';
-import type { Books } from './work-records.ts';
+import type { WorkRecords } from './work-records.ts';
 
 const MAX_LEASES = 20;
 
@@ -11,7 +11,7 @@ const MAX_LEASES = 20;
  * rewriting, independently of any input. If one of two instances was stalled, this also adds a mistake to `tally` when
  * an instance overwrites the lease that the other one holds.
  */
-export function judgeLeases({ results }: Books, evidence: Evidence, tally: Tally): Lease[] {
+export function judgeLeases({ results }: WorkRecords, evidence: Evidence, tally: Tally): Lease[] {
   const { ledger, programs, stalledAt } = evidence;
   const writes = ledger.sent.filter(
     (sent) => isKeyWrite(sent) && programs.includes(sent.program) && !results.has(sent),

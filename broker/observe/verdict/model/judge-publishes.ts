@@ -17,7 +17,7 @@ import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamRead
 import { addLost, isReplaced } from './judge-work.ts';
 import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
-import type { Books, Result } from './work-records.ts';
+import type { WorkRecords, Result } from './work-records.ts';
 
 /** The longest time that a message published without a reply subject takes to reach its stream. */
 const IN_TRANSIT_MS = 2_000;
@@ -36,7 +36,7 @@ const NO_BACKOFF = { retries: 10, withinMs: 15 };
  */
 export function judgePublishes(
   all: readonly Message[],
-  evidence: Evidence & { books: Books; counted: ReadonlySet<Message> },
+  evidence: Evidence & { records: WorkRecords; counted: ReadonlySet<Message> },
   tally: Tally,
 ): void {
   const stored = storedIn(evidence.streams, evidence.ledger.taken);
@@ -50,7 +50,7 @@ export function judgePublishes(
     if (gone.has(message)) continue;
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
     judgeBackoff(message, tally);
-    const results = evidence.books.results.get(message.attempts.at(-1) ?? message.first);
+    const results = evidence.records.results.get(message.attempts.at(-1) ?? message.first);
     // Look for a retry with a changed payload only if the publish is not a worker's result. Results are matched to
     // their inputs, so their retries are recognised even if the payload has changed.
     const mayBeRetried = results === undefined && hasChangedRetry(message);
@@ -179,10 +179,10 @@ function judgeUnsettled(
   const isStored = message.sequences.length > 0;
   if (last.reply === null && isStored) return;
   const work = result?.match.by === 'guess' ? undefined : result;
-  if (work ? isReplaced(work.match, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
+  if (work ? isReplaced(work.match, work.entry, work.record) && !isStored : isOverwritten(last, e)) return;
   // Skip the result of an unfinished input: the input will be redelivered, and `judgeWork` judges what happens then.
   if (work && !work.entry.isFinished) return;
-  if (work && !isStored && judgeSetAside(work.entry, message.stream, work.book, tally)) return;
+  if (work && !isStored && judgeSetAside(work.entry, message.stream, work.record, tally)) return;
   // If a KV write is stored, and the worker has acked or rejected its input without getting the write's ack, do not
   // wait for a retry of the write.
   if (isStored && isKeyWrite(last) && (work?.entry.last.repliedAt ?? 0) > last.at + TIMELY_MS) return;

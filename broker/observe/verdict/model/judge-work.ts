@@ -14,7 +14,14 @@ import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
 import type { ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
 import type { Tally } from './tally.ts';
-import { combinedOf, countBySubject, type Book, type Books, type Entry, type Output } from './work-records.ts';
+import {
+  combinedOf,
+  countBySubject,
+  type WorkRecord,
+  type WorkRecords,
+  type Entry,
+  type Output,
+} from './work-records.ts';
 
 const UNTIED = 'which results are theirs: the program handles several at once, and its results repeat no id of theirs';
 const TOO_MANY_IDS = 'which results are theirs: one result has more ids of inputs than Jetlab reads';
@@ -23,30 +30,30 @@ const TOO_MANY_IDS = 'which results are theirs: one result has more ids of input
  * Compares each input with its results. Finds work that was done twice, and inputs that were acked although their
  * result is not stored. Returns the messages whose duplicates it has counted, so that they are not counted again.
  */
-export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set<Message> {
+export function judgeWork({ all }: WorkRecords, evidence: Evidence, tally: Tally): Set<Message> {
   const counted = new Set<Message>();
-  for (const book of all) {
+  for (const record of all) {
     const keys = Map.groupBy(
-      book.entries.flatMap(({ matches }) => matches),
+      record.entries.flatMap(({ matches }) => matches),
       ({ attempt }) => attempt.subject,
     );
     const isShared = ({ attempt, input }: ResultMatch) =>
       keys.get(attempt.subject)?.some((match) => match.input !== input) === true;
-    const partlyRead = combinedOf(book.entries).filter(hasMaxMarks);
+    const partlyRead = combinedOf(record.entries).filter(hasMaxMarks);
     const putsObjects = [...keys.keys()].some((subject) => isObjectWrite({ subject }));
-    for (const entry of book.entries) {
+    for (const entry of record.entries) {
       if (entry.isTouched && mayBeIn(partlyRead, entry)) {
         if (isInPeriod(entry.last.at, evidence)) tally.cannotTell(TOO_MANY_IDS);
         continue;
       }
-      for (const output of book.outputs) {
+      for (const output of record.outputs) {
         const matches = entry.matches.filter(({ message }) => message.stream === output.stream);
         const isMissing = matches.every(isUnresolvedConflict) || (putsObjects && isUnfinishedPut(matches));
-        if (isMissing && output.isDue) judgeMissing(entry, { stream: output.stream }, { ...evidence, book }, tally);
+        if (isMissing && output.isDue) judgeMissing(entry, { stream: output.stream }, { ...evidence, record }, tally);
         if (!entry.isTouched) continue;
         const subject = isMissing ? undefined : skippedSubject(matches, output);
         if (subject !== undefined)
-          judgeMissing(entry, { stream: output.stream, subject }, { ...evidence, book }, tally);
+          judgeMissing(entry, { stream: output.stream, subject }, { ...evidence, record }, tally);
         for (const alike of Map.groupBy(matches, ({ attempt }) => shapeOf(attempt.subject)).values()) {
           const copies = surplusOf(alike, output, isShared);
           if (copies === null) continue;
@@ -109,7 +116,7 @@ function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Ou
  * Whether the worker terminated an input only because a fault caused its redelivery. This is assumed only if the worker
  * never terminates a message on its first delivery. Any other worker may have rejected the input for its content.
  */
-function isDropped({ last, input }: Entry, { entries }: Book): boolean {
+function isDropped({ last, input }: Entry, { entries }: WorkRecord): boolean {
   if (last.reply !== 'term' || input.every(({ trip }) => trip === null)) return false;
   return !entries.some(({ input: [first] }) => first.reply === 'term');
 }
@@ -118,20 +125,20 @@ function isDropped({ last, input }: Entry, { entries }: Book): boolean {
 function judgeMissing(
   entry: Entry,
   { stream, subject }: { stream: string; subject?: string },
-  e: Evidence & { book: Book },
+  e: Evidence & { record: WorkRecord },
   tally: Tally,
 ): void {
   const { last, isFinished, isTouched } = entry;
   if (!isFinished || last.repliedAt === null) return;
-  if (last.reply !== 'ack' && !isDropped(entry, e.book)) return;
+  if (last.reply !== 'ack' && !isDropped(entry, e.record)) return;
   const kill = killAfter(last.repliedAt, e);
-  const killedAt = kill !== null && kill - last.repliedAt < e.book.resultWaitMs ? kill : null;
+  const killedAt = kill !== null && kill - last.repliedAt < e.record.resultWaitMs ? kill : null;
   if (!isInPeriod(killedAt ?? last.repliedAt, e)) return;
-  if (isTouched && judgeSetAside(entry, stream, e.book, tally)) return;
-  if (!isTouched || e.now - last.repliedAt < Math.max(e.book.resultWaitMs, e.patienceMs)) return void tally.open++;
+  if (isTouched && judgeSetAside(entry, stream, e.record, tally)) return;
+  if (!isTouched || e.now - last.repliedAt < Math.max(e.record.resultWaitMs, e.patienceMs)) return void tally.open++;
   const isGuessed = ({ matches }: Entry) =>
-    matches.some(({ by, attempt }) => by === 'guess' && Math.abs(attempt.at - last.at) < e.book.resultWaitMs);
-  if (e.book.entries.some(isGuessed)) return tally.cannotTell(UNTIED);
+    matches.some(({ by, attempt }) => by === 'guess' && Math.abs(attempt.at - last.at) < e.record.resultWaitMs);
+  if (e.record.entries.some(isGuessed)) return tally.cannotTell(UNTIED);
   const where = subject === undefined ? `in ${stream}` : `on ${subject}`;
   addLost(entry, where, killedAt !== null && last.attempt === 1, tally);
 }
@@ -220,7 +227,7 @@ function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, 
 export function isReplaced(
   { attempt, delivery, message }: ResultMatch,
   { matches }: Entry,
-  { outputs }: Book,
+  { outputs }: WorkRecord,
 ): boolean {
   const stored = matches.filter(
     (match) => match.message.stream === message.stream && match.message.sequences.length > 0,

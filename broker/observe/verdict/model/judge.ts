@@ -13,7 +13,7 @@ import { joinRecreatedConsumers } from './recreated-consumers.ts';
 import { Tally } from './tally.ts';
 import { keysChangedAgain } from './unacked-updates.ts';
 import type { DoneInput, ProgramVerdict } from './verdict.ts';
-import { booksOf } from './work-records.ts';
+import { workRecordsOf } from './work-records.ts';
 import { workOf } from './work-summary.ts';
 
 /** A publish that gets no response within this time counts as troubled (see `isTroubled`). */
@@ -33,12 +33,12 @@ export function judge(read: Evidence): ProgramVerdict {
   const messages = all.filter(({ first }) => isJudged(first));
   const deliveries = deliveriesOf(evidence);
   const tally = new Tally();
-  const books = booksOf(deliveries, all, evidence);
-  const counted = judgeWork(books, evidence, tally);
-  judgePublishes(all, { ...evidence, books, counted }, tally);
+  const records = workRecordsOf(deliveries, all, evidence);
+  const counted = judgeWork(records, evidence, tally);
+  judgePublishes(all, { ...evidence, records, counted }, tally);
   judgeDeliveries(deliveries, evidence, tally);
-  const dropped = judgeIds(all, books, evidence, tally);
-  const leases = judgeLeases(books, evidence, tally);
+  const dropped = judgeIds(all, records, evidence, tally);
+  const leases = judgeLeases(records, evidence, tally);
 
   const troubled = messages.filter(({ first }) => isTroubled(first, now));
   const taken = deliveries.filter(([first]) => isJudged(first)).map((each) => each.filter((taken) => taken.hasArrived));
@@ -68,9 +68,9 @@ export function judge(read: Evidence): ProgramVerdict {
     unknown: [...(ledger.wholeSince > from ? [cutOff] : []), ...evidence.unread, ...tally.unknown],
     unread: evidence.unread,
     unanswered: unansweredOf(all, evidence),
-    work: books.all.map((book) => workOf(book, evidence)).filter(({ inputs }) => inputs > 0),
+    work: records.all.map((record) => workOf(record, evidence)).filter(({ inputs }) => inputs > 0),
     leases,
-    changedAgain: keysChangedAgain(all, books, evidence),
+    changedAgain: keysChangedAgain(all, records, evidence),
     alternating: alternatingOf(messages),
   };
 }

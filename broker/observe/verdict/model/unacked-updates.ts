@@ -2,7 +2,7 @@ import { isKeyWrite, isSettled, type Sent } from '../../program/model/ledger.ts'
 import { isInPeriod, type Evidence } from './evidence.ts';
 import { contentOf } from './judge-work.ts';
 import type { Message } from './messages.ts';
-import type { Books } from './work-records.ts';
+import type { WorkRecords } from './work-records.ts';
 
 const MAX_KEYS = 20;
 
@@ -12,7 +12,7 @@ const MAX_KEYS = 20;
  * retry that read the already changed value. Updates that are results of a consumer's inputs are left out, because for
  * those `judgeWork` can tell new work from a retry.
  */
-export function keysChangedAgain(messages: readonly Message[], { results }: Books, evidence: Evidence): string[] {
+export function keysChangedAgain(messages: readonly Message[], { results }: WorkRecords, evidence: Evidence): string[] {
   const updates = messages
     .flatMap(({ copies }) => [...copies.keys()])
     .filter((sent) => isKeyWrite(sent) && sent.isConditional && !results.has(sent))

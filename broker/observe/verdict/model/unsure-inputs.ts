@@ -1,7 +1,7 @@
 import { isKeyWrite, isObjectChunk, isObjectWrite, wasFine } from '../../program/model/ledger.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import type { ResultMatch } from './match-results.ts';
-import type { Book, Entry, Output } from './work-records.ts';
+import type { WorkRecord, Entry, Output } from './work-records.ts';
 
 /*
  * If a worker's inputs get different numbers of results, an input with few results proves nothing: it may need no more,
@@ -24,7 +24,7 @@ interface Interruption {
 }
 
 /** Counts the acked inputs of the judged period that may lack results because of a fault. */
-export function countUnsure({ entries, outputs }: Book, evidence: Evidence): number {
+export function countUnsure({ entries, outputs }: WorkRecord, evidence: Evidence): number {
   const unsure = new Set<Entry>();
   for (const output of outputs) {
     for (const interruptionOf of [beforeResults, betweenResults]) {

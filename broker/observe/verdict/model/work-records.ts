@@ -13,7 +13,7 @@ import { matchResults, type ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
 
 /*
- * The books are a worker's record of inputs and results, with one entry for each piece of work:
+ * A work record has a worker's inputs and results, with one entry for each piece of work:
  *
  *     input (a message of a consumer) ──► its deliveries ──► the publishes for each ──► their copies in the streams
  *
@@ -70,7 +70,7 @@ export interface Output {
 }
 
 /** The inputs and results of one program for one consumer. */
-export interface Book {
+export interface WorkRecord {
   program: string;
   stream: string;
   consumer: string;
@@ -81,16 +81,16 @@ export interface Book {
   resultWaitMs: number;
 }
 
-/** Ties a publish to one input that it is a result of, and to the book of that input. */
+/** Ties a publish to one input that it is a result of, and to the record of that input. */
 export interface Result {
-  book: Book;
+  record: WorkRecord;
   entry: Entry;
   match: ResultMatch;
 }
 
 /** The inputs and results of all programs. */
-export interface Books {
-  all: Book[];
+export interface WorkRecords {
+  all: WorkRecord[];
   /**
    * Maps each publish that is a result to the inputs that it belongs to, oldest first. One publish can be the result of
    * several inputs.
@@ -98,7 +98,11 @@ export interface Books {
   results: Map<Sent, Result[]>;
 }
 
-export function booksOf(inputs: readonly Deliveries[], messages: readonly Message[], evidence: Evidence): Books {
+export function workRecordsOf(
+  inputs: readonly Deliveries[],
+  messages: readonly Message[],
+  evidence: Evidence,
+): WorkRecords {
   const arrived = inputs.filter((input) => input.some(({ hasArrived }) => hasArrived));
   const lastUse = new Map<number, number>();
   for (const { connection, at } of [...evidence.ledger.sent, ...evidence.ledger.taken])
@@ -109,11 +113,11 @@ export function booksOf(inputs: readonly Deliveries[], messages: readonly Messag
     const published = messages.filter(({ first }) => first.program === program);
     const matches = Map.groupBy(matchResults(own, published, evidence), ({ input }) => input);
     return [...Map.groupBy(own, ([{ stream, consumer }]) => `${stream} ${consumer}`).values()].flatMap((group) =>
-      group[0] === undefined ? [] : bookOf(group[0][0], group, matches, { ...evidence, closedAt: lastUse }),
+      group[0] === undefined ? [] : recordOf(group[0][0], group, matches, { ...evidence, closedAt: lastUse }),
     );
   });
-  const results = all.flatMap((book) =>
-    book.entries.flatMap((entry) => entry.matches.map((match) => ({ book, entry, match }))),
+  const results = all.flatMap((record) =>
+    record.entries.flatMap((entry) => entry.matches.map((match) => ({ record, entry, match }))),
   );
   return { all, results: Map.groupBy(results, ({ match }) => match.attempt) };
 }
@@ -127,12 +131,12 @@ export function combinedOf(entries: readonly Entry[]): Sent[] {
 }
 
 /** @param e.closedAt for each connection that has ended, the time of its last message */
-function bookOf(
+function recordOf(
   { program, stream, consumer }: Delivery,
   inputs: readonly Deliveries[],
   tiesByInput: ReadonlyMap<Deliveries, ResultMatch[]>,
   e: Evidence & { closedAt: ReadonlyMap<number, number> },
-): Book {
+): WorkRecord {
   const reading = e.consumers.find((item) => item.stream === stream && item.name === consumer);
   const delays = inputs.flatMap((input) =>
     (tiesByInput.get(input) ?? [])

@@ -3,11 +3,11 @@ import { isInPeriod, type Evidence } from './evidence.ts';
 import type { ResultMatch } from './match-results.ts';
 import { countUnsure } from './unsure-inputs.ts';
 import type { Work } from './verdict.ts';
-import { combinedOf, countBySubject, type Book, type Entry } from './work-records.ts';
+import { combinedOf, countBySubject, type WorkRecord, type Entry } from './work-records.ts';
 
 /** Summarizes one program's inputs and results for one consumer in the judged period. */
-export function workOf(book: Book, evidence: Evidence): Work {
-  const { program, stream, consumer, needsAcks, entries, outputs } = book;
+export function workOf(record: WorkRecord, evidence: Evidence): Work {
+  const { program, stream, consumer, needsAcks, entries, outputs } = record;
   const judged = entries.filter(({ arrived }) => arrived.some(({ at }) => isInPeriod(at, evidence)));
   const times = judged
     .flatMap(({ last, matches }) =>
@@ -39,7 +39,7 @@ export function workOf(book: Book, evidence: Evidence): Work {
     isResultDue: outputs.some(({ isDue }) => isDue),
     hasOptionalResults: outputs.some(({ isDue }) => !isDue),
     hasSeveralResults: entries.some(hasSeveralOnSubject),
-    unsure: countUnsure(book, evidence),
+    unsure: countUnsure(record, evidence),
     combinesInputs: combinedOf(entries).length > 0,
     ackedEarly: judged.filter(({ matches }) => matches.some(isEarly)).length,
     lateIn: [...new Set(late.map(({ message }) => message.stream))],

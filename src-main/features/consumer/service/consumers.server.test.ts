@@ -84,10 +84,10 @@ describe('messages that a stream deletes because a consumer changes', () => {
 
     expect(losses).toEqual({ least: 2, most: 3, subjects: [`${stream}.b`], isAtOnce: false });
     expect(await pull(stream, 3)).toEqual([5, 6, 7]);
-    const { findings } = await lab.call('doctor.consumer', { stream, consumer: 'worker' });
+    const { findings } = await lab.call('diagnosis.consumer', { stream, consumer: 'worker' });
     const { state } = await (await jetstreamManager(app)).streams.info(stream);
     const lost = `A change of the filter of worker made it skip 2 to 3 messages on ${stream}.b.`;
-    expect((await lab.call('doctor.thing', { kind: 'stream', stream })).facts.map(({ value }) => value)).toContain(
+    expect((await lab.call('diagnosis.asset', { kind: 'stream', stream })).facts.map(({ value }) => value)).toContain(
       lost,
     );
     const both = [lost, expect.stringContaining('has gone past them') as string];
@@ -105,7 +105,7 @@ describe('messages that a stream deletes because a consumer changes', () => {
     await manager.consumers.update('QUEUE4', 'worker', { filter_subject: 'QUEUE4.*' });
 
     const reported = await until('Jetlab has noticed', async () => {
-      const { findings } = await lab.call('doctor.consumer', { stream: 'QUEUE4', consumer: 'worker' });
+      const { findings } = await lab.call('diagnosis.consumer', { stream: 'QUEUE4', consumer: 'worker' });
       return findings.find(({ code }) => code === 'consumer.lost-by-change');
     });
     // The server can delete the two skipped messages before Jetlab counts them.
@@ -421,7 +421,7 @@ test('list, health and diagnosis agree on what a consumer gave up', async () => 
     gaveUp,
   );
   expect(JSON.stringify(findings)).not.toContain('AGREE/well');
-  const why = async (consumer: string) => (await lab.call('doctor.consumer', { stream, consumer })).findings;
+  const why = async (consumer: string) => (await lab.call('diagnosis.consumer', { stream, consumer })).findings;
   expect((await why('fails')).map(({ cause }) => cause)).toContainEqual(gaveUp);
   expect((await why('well')).map(({ code }) => code)).toEqual(['consumer.caught-up']);
 });

@@ -78,7 +78,7 @@ export function whyCommand(why: Command, cli: () => Cli): void {
 }
 
 async function listTroubles(cli: Cli, watchMs: number | undefined): Promise<void> {
-  const { result, to } = await askServers(cli, (host) => host.call('doctor.all', { watchMs }));
+  const { result, to } = await askServers(cli, (host) => host.call('diagnosis.all', { watchMs }));
   const { troubleLines } = await import('./format-troubles.ts');
   const troubles = forTarget(result, cli.site, to);
   cli.out.answer(troubles, (style) => troubleLines(troubles, style));
@@ -95,7 +95,7 @@ function explainMessage(cli: Cli, message: { stream: string; seq: number }): Pro
         : undefined;
     // A trace without a program has nothing that the stream does not say.
     const trace = read?.programs.length ? read : undefined;
-    const retention = await host.call('doctor.message', message).catch((error: unknown) => {
+    const retention = await host.call('diagnosis.message', message).catch((error: unknown) => {
       // The trace of a message that is gone often says where it went.
       if (trace) cli.out.remark(`${trace.title}: ${trace.sentence}`);
       throw error;
@@ -133,12 +133,12 @@ async function answer(
   const asset = what === undefined || what === 'publish' || subject !== undefined ? null : parseAsset(what);
   if (asset !== null && asset.kind !== 'consumer') {
     if (options.save !== undefined) command.error('error: --save works for a consumer and for publish');
-    return askServers(cli, (host) => host.call('doctor.thing', { ...asset, watchMs: options.for }));
+    return askServers(cli, (host) => host.call('diagnosis.asset', { ...asset, watchMs: options.for }));
   }
   const question = questionOf(what, subject, options, command);
   if (options.save !== undefined) return saved(cli, question, options.save);
   return askServers(cli, (host) =>
-    'consumer' in question ? host.call('doctor.consumer', question) : host.call('doctor.publish', question),
+    'consumer' in question ? host.call('diagnosis.consumer', question) : host.call('diagnosis.publish', question),
   );
 }
 
@@ -169,9 +169,9 @@ async function saved(cli: Cli, question: Question, path: string): Promise<OnServ
   const file = new OutputFile(path, { name: 'a file of why --save', own: /^\{\s*"format":\s*"jetlab-case"/ });
   const { writeCase } = await import('../model/case-file.ts');
   return askServers(cli, async (host) => {
-    const found = await host.call('doctor.case', question);
+    const found = await host.call('diagnosis.case', question);
     file.write(writeCase(found));
     cli.out.remark(`Wrote ${path}.`);
-    return host.call('doctor.judge', found);
+    return host.call('diagnosis.judge', found);
   });
 }

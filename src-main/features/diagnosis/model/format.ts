@@ -46,8 +46,8 @@ export function action(id: string, on: Record<string, string>, remedy: Remedy): 
 /** The remedy that diagnoses a stream, or one of its consumers. */
 export function diagnosis(text: string, stream: string, consumer?: string): Remedy {
   return consumer === undefined
-    ? action('doctor.diagnose', { kind: 'stream', stream }, command(text, 'why', stream))
-    : action('doctor.diagnose', { stream, consumer }, command(text, 'why', `${stream}/${consumer}`));
+    ? action('diagnosis.diagnose', { kind: 'stream', stream }, command(text, 'why', stream))
+    : action('diagnosis.diagnose', { stream, consumer }, command(text, 'why', `${stream}/${consumer}`));
 }
 
 /** Parses a time of the server to milliseconds since the epoch; `null` for Go's zero time, which means never. */

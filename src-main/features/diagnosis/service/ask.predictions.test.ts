@@ -150,7 +150,7 @@ test('after a restart, consumers are judged by what is left of them', async () =
     await until(`${name} has its leader`, () => manager.consumers.info(name, 'c'));
     const problem = await compare(name, of, []);
     if (of.stream.storage !== 'memory' || of.stream.num_replicas !== 1 || of.copies !== 'nothing') return problem;
-    const { findings } = await lab.core.call('doctor.consumer', { stream: name, consumer: 'c', watchMs: 700 });
+    const { findings } = await lab.core.call('diagnosis.consumer', { stream: name, consumer: 'c', watchMs: 700 });
     const reported = JSON.stringify(findings.map(({ cause }) => cause));
     return problem ?? (reported.includes('is in memory') ? null : `${name} ${reported}`);
   });
@@ -184,7 +184,7 @@ async function tryRemedies(
   ran: (code: string) => void,
 ): Promise<string | null> {
   const look = async () => {
-    const verdict = await lab.core.call('doctor.consumer', { stream: name, consumer: 'c', watchMs: 700 });
+    const verdict = await lab.core.call('diagnosis.consumer', { stream: name, consumer: 'c', watchMs: 700 });
     const manager = await jetstreamManager(lab.connection, { timeout: 20_000, checkAPI: false });
     return { findings: verdict.findings, messages: (await manager.streams.info(name)).state.messages };
   };
@@ -220,7 +220,7 @@ async function tryRemedies(
 
 /** Compares the prediction of `jetlab why` with what a client then gets; `null` if they agree. */
 async function compare(name: string, consumer: RandomConsumer, said: NextDelivery[]): Promise<string | null> {
-  const facts = await lab.core.call('doctor.case', { stream: name, consumer: 'c', watchMs: 700 });
+  const facts = await lab.core.call('diagnosis.case', { stream: name, consumer: 'c', watchMs: 700 });
   const { next, findings } = judgeCase(facts);
   if (next === undefined) return 'no answer';
   const isNamed = findings.some(({ code }) => code === 'consumer.denied' || code === 'consumer.no-inbox');

@@ -112,7 +112,7 @@ test(
         const records: ClientRecords = { deliveries: [], lastSeqAtCreation: 0 };
         // Skip the case if it cannot be set up: the server refuses some random configurations.
         if ((await playRandom(lab.connection, users, { name, of, records }).catch(() => null)) === null) continue;
-        const facts = await lab.core.call('doctor.case', { stream: name, consumer: 'c', watchMs: 300 });
+        const facts = await lab.core.call('diagnosis.case', { stream: name, consumer: 'c', watchMs: 300 });
         // On a busy machine, a client can leave before its message arrives. Skip the case then, because the client's
         // record lacks a delivery.
         if (facts.kind !== 'consumer' || facts.second.delivered.consumer_seq !== records.deliveries.length) continue;

@@ -102,7 +102,7 @@ test('a copy is found wrong exactly where a new message of its origin does not a
     until(`the origins of ${stream} answer`, async () => {
       const { findings } = await core.core
         .hostFor('cli', `context/${site}`)
-        .call('doctor.thing', { kind: 'stream', stream });
+        .call('diagnosis.asset', { kind: 'stream', stream });
       return JSON.stringify(findings).includes('could not compare the two') ? null : findings;
     });
   await Promise.all(

@@ -35,7 +35,7 @@ export function copyFacts(account: Servers, copy: StreamDetail): Promise<CopyFac
         if (isJetlabError(error, 'stream-not-found')) return { ...unread, origin: { at: 'missing' } };
         const errorText = isJetlabError(error, 'no-leader')
           ? 'no server answers: it has no leader, does not exist, or its account does not export STREAM.INFO'
-          : toErrorData(error, 'doctor').message.replace(/\.$/, '');
+          : toErrorData(error, 'The diagnosis').message.replace(/\.$/, '');
         return { ...unread, origin: { at: 'unknown', because: `Jetlab could not compare the two (${errorText})` } };
       }
     }),

@@ -17,7 +17,7 @@ afterAll(() => lab[Symbol.asyncDispose]());
 
 /** Diagnoses an asset. Returns the codes of all findings, and their causes joined into one text. */
 async function why(thing: Asset) {
-  const { findings } = await lab.call('doctor.thing', { ...thing, watchMs: 300 });
+  const { findings } = await lab.call('diagnosis.asset', { ...thing, watchMs: 300 });
   return { codes: findings.map(({ code }) => code), text: findings.map(({ cause }) => cause).join(' ') };
 }
 
@@ -64,7 +64,7 @@ test('a work queue names the subjects that no consumer takes, and is fine while 
   await (await (await jetstream(connection).consumers.get('JOBS', 'worker')).next())?.ackAck();
 
   const { findings } = await until('the ack has deleted its message', async () => {
-    const reported = await lab.call('doctor.thing', { kind: 'stream', stream: 'JOBS' });
+    const reported = await lab.call('diagnosis.asset', { kind: 'stream', stream: 'JOBS' });
     return reported.findings.some(({ cause }) => cause.includes('has 1 message')) ? reported : null;
   });
 
@@ -122,7 +122,7 @@ test('a node: stopped by whom, paused, and a stream that lost its only replica',
     return codes.includes('node.behind') ? null : codes;
   });
   expect(caughtUp).toEqual(['node.fine']);
-  const { facts, checks } = await lab.call('doctor.thing', { kind: 'node', node: 'n3' });
+  const { facts, checks } = await lab.call('diagnosis.asset', { kind: 'node', node: 'n3' });
   expect(facts.map(({ value }) => value)).toContain('n3 stopped.');
   expect(checks.map(({ code }) => code)).toContain('SERVER_001');
 

@@ -52,7 +52,7 @@ export async function judgeOnServers(sources: Sources, found: DiagnosisCase): Pr
 }
 
 /** Says what keeps a message in its stream, and what will delete it. */
-export async function explainMessage(sources: Sources, message: InputOf<'doctor.message'>): Promise<Retention> {
+export async function explainMessage(sources: Sources, message: InputOf<'diagnosis.message'>): Promise<Retention> {
   requirePossibleStream(message.stream);
   try {
     return explainRetention(await retentionCase(sources, message));

@@ -23,7 +23,7 @@ test('where an edge and its centre both take a subject, it is stored if one of t
   for (let times = 0; times < 6; times += 1) {
     const before = await stored();
     const headers: [string, string][] = [['Nats-Expected-Stream', 'SALES']];
-    const { outcome, findings } = await core.call('doctor.publish', { subject: 'orders.new', size: 0, headers });
+    const { outcome, findings } = await core.call('diagnosis.publish', { subject: 'orders.new', size: 0, headers });
     const result = await core.call('publish.send', { ...EMPTY_DRAFT, subject: 'orders.new', headers });
 
     expect(outcome).toMatchObject({ at: 'stored', stream: 'SALES', edge: 'shop', seq: before + 1 });

@@ -83,12 +83,12 @@ test('fifty applications with nothing wrong give no finding', { timeout: LASTS_M
     await delay(Math.max(0, begin + (at + 1) * 1_000 - performance.now()));
   }
   for (const { stream, name } of all.filter((_, i) => i % 5 === 0)) {
-    const { findings } = await core.call('doctor.consumer', { stream, consumer: name });
+    const { findings } = await core.call('diagnosis.consumer', { stream, consumer: name });
     for (const { code, severity, cause } of findings)
       if (severity !== 'info') reported.add(`${code} ${stream}/${name}: ${cause}`);
   }
   for (const { config } of await manager.streams.list().next()) {
-    const { findings } = await core.call('doctor.thing', { kind: 'stream', stream: config.name });
+    const { findings } = await core.call('diagnosis.asset', { kind: 'stream', stream: config.name });
     for (const { code, severity, cause } of findings) if (severity !== 'info') reported.add(`${code}: ${cause}`);
   }
 

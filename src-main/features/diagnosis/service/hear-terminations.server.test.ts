@@ -18,8 +18,8 @@ test.each([
   onTestFinished(() => clearInterval(timer));
   const host = opened.core.hostFor('cli', 'context/other');
 
-  const ofStream = await host.call('doctor.thing', { kind: 'stream', stream: 'JOBS' });
-  const ofConsumer = await host.call('doctor.consumer', { stream: 'JOBS', consumer: 'w' });
+  const ofStream = await host.call('diagnosis.asset', { kind: 'stream', stream: 'JOBS' });
+  const ofConsumer = await host.call('diagnosis.consumer', { stream: 'JOBS', consumer: 'w' });
 
   expect(ofStream.findings).toContainEqual(expect.objectContaining({ code: `stream.${code}` }));
   expect(ofConsumer.findings).toContainEqual(expect.objectContaining({ code: `consumer.${code}` }));

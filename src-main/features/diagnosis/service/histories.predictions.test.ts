@@ -62,7 +62,7 @@ async function wrongStages(stream: string, records: ReadonlyMap<number, MessageR
   const wrong: string[] = [];
   for (const [seq, record] of [...records].slice(0, MAX_ASKED)) {
     if ((await lab.manager.streams.getMessage(stream, { seq })) === null) continue;
-    const { keeps } = await lab.core.call('doctor.message', { stream, seq });
+    const { keeps } = await lab.core.call('diagnosis.message', { stream, seq });
     const sure = keeps.filter((text) => record.deliveries > 0 || !text.includes('skipped it'));
     for (const [claim, isTrue] of Object.entries(STAGES))
       if (sure.some((text) => text.startsWith(claim)) && !isTrue(record))

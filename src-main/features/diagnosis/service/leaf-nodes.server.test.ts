@@ -46,7 +46,7 @@ async function pullFrom(name: string, config: Partial<ConsumerConfig>): Promise<
 const why = (context: string, consumer: string) =>
   servers.core
     .hostFor('cli', `context/${context}`)
-    .call('doctor.consumer', { stream: 'JOBS', consumer, watchMs: 1_000 });
+    .call('diagnosis.consumer', { stream: 'JOBS', consumer, watchMs: 1_000 });
 
 test('from outside the domain, requests that Jetlab cannot hear are not checked', async () => {
   await pullFrom('refused', { max_batch: 1 });
@@ -86,12 +86,12 @@ test('no question closes the leaf node connection by reading a large message', a
   const ofStream = (stream: string) => ({ kind: 'stream', stream, watchMs: 300 }) as const;
 
   for (const ask of [
-    () => outside.call('doctor.thing', ofStream('IMG')),
-    () => outside.call('doctor.consumer', { stream: 'IMG', consumer: 'w', watchMs: 500 }),
-    () => outside.call('doctor.publish', { subject: 'img', size: 1, headers: [['Nats-Msg-Id', 'a']] }),
-    () => outside.call('doctor.message', { stream: 'IMG', seq: 1 }).catch(() => null),
-    () => inside.call('doctor.thing', ofStream('MIRROR')),
-    () => inside.call('doctor.thing', ofStream('SOURCED')),
+    () => outside.call('diagnosis.asset', ofStream('IMG')),
+    () => outside.call('diagnosis.consumer', { stream: 'IMG', consumer: 'w', watchMs: 500 }),
+    () => outside.call('diagnosis.publish', { subject: 'img', size: 1, headers: [['Nats-Msg-Id', 'a']] }),
+    () => outside.call('diagnosis.message', { stream: 'IMG', seq: 1 }).catch(() => null),
+    () => inside.call('diagnosis.asset', ofStream('MIRROR')),
+    () => inside.call('diagnosis.asset', ofStream('SOURCED')),
   ]) {
     const before = probes.getReceived();
     let sent = 0;
@@ -105,8 +105,8 @@ test('no question closes the leaf node connection by reading a large message', a
 test('from outside the domain, small streams are read, and the size limit is not checked', async () => {
   const host = servers.core.hostFor('cli', 'context/leaf');
 
-  expect((await host.call('doctor.message', { stream: 'JOBS', seq: 1 })).subject).toBe('jobs');
-  expect((await host.call('doctor.publish', { subject: 'jobs', size: 1 })).checks).toContainEqual(
+  expect((await host.call('diagnosis.message', { stream: 'JOBS', seq: 1 })).subject).toBe('jobs');
+  expect((await host.call('diagnosis.publish', { subject: 'jobs', size: 1 })).checks).toContainEqual(
     expect.objectContaining({ code: 'publish.over-max-payload', result: 'not-checked' }),
   );
 });
@@ -117,7 +117,7 @@ test('from outside the domain, a message of a large stream is explained without 
   await manager.consumers.add('EV', { durable_name: 'c', ack_policy: 'explicit' });
   await Promise.all(Array.from({ length: 1_000 }, () => manager.jetstream().publish('ev.a', 'x'.repeat(1_000))));
   const ask = (from: string, seq: number) =>
-    core.hostFor('cli', `context/${from}`).call('doctor.message', { stream: 'EV', seq });
+    core.hostFor('cli', `context/${from}`).call('diagnosis.message', { stream: 'EV', seq });
 
   const [inside, outside] = [await ask('hub', 5), await ask('leaf', 5)];
 
@@ -148,7 +148,7 @@ test('the naks of a consumer are not counted for one of the same name in another
   });
   const repeatsIn = async (context: string) => {
     const host = servers.core.hostFor('cli', `context/${context}`);
-    const { findings } = await host.call('doctor.consumer', { stream: 'TWIN', consumer: 'w', watchMs: 1_000 });
+    const { findings } = await host.call('diagnosis.consumer', { stream: 'TWIN', consumer: 'w', watchMs: 1_000 });
     return findings.some(({ code }) => /repeats|late-acks/.test(code));
   };
 

@@ -20,7 +20,7 @@ test('a server without a meta leader gives an answer about a publish, and no err
   );
   await using opened = await openWith({ app: { url: `127.0.0.1:${own.clientPort}`, user: 'app', password: 'app' } });
   const ask = (headers: [string, string][]) =>
-    opened.core.hostFor('cli', 'context/app').call('doctor.publish', { subject: 'ORDERS', size: 1, headers });
+    opened.core.hostFor('cli', 'context/app').call('diagnosis.publish', { subject: 'ORDERS', size: 1, headers });
 
   const { outcome, findings } = await ask([]);
 

@@ -17,9 +17,9 @@ test('on nats-server 2.10, an interest stream names the mirror that reads it thr
   await jetstream(connection, { timeout: 20_000 }).publish('events.a');
   const host = opened.core.hostFor('cli', 'context/old');
 
-  const ofStream = await host.call('doctor.thing', { kind: 'stream', stream: 'EVENTS', watchMs: 300 });
-  const copied = await host.call('doctor.publish', { subject: 'events.a', size: 1 });
-  const other = await host.call('doctor.publish', { subject: 'events.b', size: 1 });
+  const ofStream = await host.call('diagnosis.asset', { kind: 'stream', stream: 'EVENTS', watchMs: 300 });
+  const copied = await host.call('diagnosis.publish', { subject: 'events.a', size: 1 });
+  const other = await host.call('diagnosis.publish', { subject: 'events.b', size: 1 });
 
   for (const { findings } of [ofStream, copied]) {
     expect(findings.filter(({ severity }) => severity !== 'info')).toEqual([]);

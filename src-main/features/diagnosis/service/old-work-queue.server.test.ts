@@ -26,7 +26,7 @@ test('on nats-server 2.10, a consumer with max_deliver 1 names the jobs that it 
 
   const { findings } = await opened.core
     .hostFor('cli', 'context/old')
-    .call('doctor.consumer', { stream: 'JOBS', consumer: 'w', watchMs: 300 });
+    .call('diagnosis.consumer', { stream: 'JOBS', consumer: 'w', watchMs: 300 });
 
   expect(findings[0]).toMatchObject({ severity: 'warning', cause: expect.stringMatching(/3 messages.*max_deliver 1/) });
 });

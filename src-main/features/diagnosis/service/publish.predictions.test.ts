@@ -131,8 +131,8 @@ async function countUpTo(name: string, last: number): Promise<number> {
  * Asks again if the answer has not checked whether older messages go, because a busy server counts the messages of a
  * subject too late. The outcome alone does not show that.
  */
-function predict(message: InputOf<'doctor.publish'>, retries = 3): Promise<PublishOutcome | undefined> {
-  return lab.core.call('doctor.publish', message).then(({ outcome, checks }) => {
+function predict(message: InputOf<'diagnosis.publish'>, retries = 3): Promise<PublishOutcome | undefined> {
+  return lab.core.call('diagnosis.publish', message).then(({ outcome, checks }) => {
     const isOpen = checks.some(({ code, result }) => code === 'publish.deletes-older' && result === 'not-checked');
     return isOpen && retries > 0 ? predict(message, retries - 1) : outcome;
   }, unanswered);
@@ -142,7 +142,7 @@ function predict(message: InputOf<'doctor.publish'>, retries = 3): Promise<Publi
  * Repeats a prediction until it is not `unknown`. The servers can miss the diagnosis's deadline while the test creates
  * many streams.
  */
-async function predictUntilKnown(message: InputOf<'doctor.publish'>): Promise<PublishOutcome | undefined> {
+async function predictUntilKnown(message: InputOf<'diagnosis.publish'>): Promise<PublishOutcome | undefined> {
   let said: PublishOutcome | undefined;
   await until('a prediction', async () => (said = await predict(message))?.at !== 'unknown', {
     withinMs: 30_000,
@@ -152,9 +152,9 @@ async function predictUntilKnown(message: InputOf<'doctor.publish'>): Promise<Pu
 }
 
 /** Applies one proposed remedy. The server must accept it. It must remove the cause, and no message. */
-async function tryRemedy(name: string, message: InputOf<'doctor.publish'>): Promise<string[]> {
+async function tryRemedy(name: string, message: InputOf<'diagnosis.publish'>): Promise<string[]> {
   const { core } = lab;
-  const ways = (await core.call('doctor.publish', message)).findings.flatMap(({ code, ways }) =>
+  const ways = (await core.call('diagnosis.publish', message)).findings.flatMap(({ code, ways }) =>
     ways.flatMap(({ command }) => {
       const [, changes] = /^jetlab stream edit \S+ (.*)$/.exec(command ? (commandOn(LAB, command) ?? '') : '') ?? [];
       return changes === undefined ? [] : { code, changes };
@@ -164,7 +164,7 @@ async function tryRemedy(name: string, message: InputOf<'doctor.publish'>): Prom
   if (way === undefined) return [];
   tried.add(`${way.code} (${way.changes.split('=')[0]})`);
   const { config, revision, state } = await core.call('stream.get', { name });
-  const before = (await core.call('doctor.publish', message)).outcome;
+  const before = (await core.call('diagnosis.publish', message)).outcome;
   const about = `${name}: ${way.changes} for ${way.code}\n${JSON.stringify({ message, config })}`;
   try {
     await core.call('stream.update', {
@@ -177,7 +177,7 @@ async function tryRemedy(name: string, message: InputOf<'doctor.publish'>): Prom
   const { messages } = (await lab.manager.streams.info(name)).state;
   const hasExpiry = Boolean(config.max_age || config.allow_msg_ttl || config.allow_msg_schedules);
   if (messages < state.messages && !hasExpiry) return [`${about}\nleft ${messages} of ${state.messages} messages`];
-  const { findings, outcome } = await core.call('doctor.publish', message);
+  const { findings, outcome } = await core.call('diagnosis.publish', message);
   // The remedy has failed only if the outcome is unchanged. The publish may still be refused, by another limit or
   // header.
   const isSame = findings.some(({ code }) => code === way.code) && JSON.stringify(outcome) === JSON.stringify(before);

@@ -82,7 +82,7 @@ async function play(made: Situation, name: string, tally: { all: number; gone: n
   const present: number[] = [];
   for (let seq = 1; seq <= made.messages.length; seq += 1) if (await isThere(name, seq)) present.push(seq);
   const seq = present[made.chosen % Math.max(1, present.length)];
-  const stay = seq === undefined ? null : await core.call('doctor.message', { stream: name, seq }).catch(() => null);
+  const stay = seq === undefined ? null : await core.call('diagnosis.message', { stream: name, seq }).catch(() => null);
   // Skip the case if there is no message to check. It may have expired since `isThere` found it.
   if (stay !== null) {
     const isSaid = endsWith(stay, made.act);

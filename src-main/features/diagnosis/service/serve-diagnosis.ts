@@ -8,11 +8,11 @@ const rules = () => import('./diagnose.ts');
 /** Serves the commands that diagnose why messages are stuck. */
 export function serveDiagnosis(sources: Sources): Served<typeof diagnosis> {
   return serve(diagnosis, {
-    'doctor.consumer': async (question) => (await rules()).diagnose(sources, question),
-    'doctor.publish': async (question) => (await rules()).diagnose(sources, question),
-    'doctor.message': async (message) => (await rules()).explainMessage(sources, message),
-    'doctor.copies': async ({ stream }) => (await rules()).compareCopies(sources, stream),
-    'doctor.case': async (question) => (await rules()).readCase(sources, question),
-    'doctor.judge': async (found) => (await rules()).judgeOnServers(sources, found),
+    'diagnosis.consumer': async (question) => (await rules()).diagnose(sources, question),
+    'diagnosis.publish': async (question) => (await rules()).diagnose(sources, question),
+    'diagnosis.message': async (message) => (await rules()).explainMessage(sources, message),
+    'diagnosis.copies': async ({ stream }) => (await rules()).compareCopies(sources, stream),
+    'diagnosis.case': async (question) => (await rules()).readCase(sources, question),
+    'diagnosis.judge': async (found) => (await rules()).judgeOnServers(sources, found),
   });
 }

@@ -23,7 +23,7 @@ const lab = forAllTests(async () => {
     connect: (options) => core.connect(['n1'], options),
     port: core.firstPort,
     ask: (question) =>
-      'subject' in question ? core.call('doctor.publish', question) : core.call('doctor.consumer', question),
+      'subject' in question ? core.call('diagnosis.publish', question) : core.call('diagnosis.consumer', question),
   };
   const origin = await SituationContext.set(servers, 'ORIGIN', { is: '', messages: 1, config: null });
   core.topic('stream.list', null);

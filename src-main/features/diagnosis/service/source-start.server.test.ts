@@ -27,7 +27,7 @@ test(
       until(`the origins of ${stream} answer`, async () => {
         const verdict = await opened.core
           .hostFor('cli', 'context/old')
-          .call('doctor.thing', { kind: 'stream', stream, watchMs: 300 });
+          .call('diagnosis.asset', { kind: 'stream', stream, watchMs: 300 });
         return JSON.stringify(verdict).includes('could not compare the two') ? null : verdict;
       });
     await fill('ORIGIN', 3);
@@ -77,7 +77,7 @@ test('a source whose origin has lost its storage does not have the newest messag
 
   const { findings, checks } = await opened.core
     .hostFor('cli', 'context/old')
-    .call('doctor.thing', { kind: 'stream', stream: 'COPY', watchMs: 300 });
+    .call('diagnosis.asset', { kind: 'stream', stream: 'COPY', watchMs: 300 });
 
   expect(findings[0]?.cause).toContain('is of an earlier ORIGIN');
   expect(ruledOut({ checks })).not.toContain('No origin has a message for it beyond its position.');

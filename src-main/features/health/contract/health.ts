@@ -19,7 +19,7 @@ export const health = {
    * Diagnoses one asset, and adds the health checks' findings about it. To diagnose a bucket, pass it as a stream; the
    * name needs no `KV_` or `OBJ_` prefix. Changes nothing.
    */
-  'doctor.thing': command({ effect: 'read', input: z.intersection(Asset, WatchTime), output: Verdict }),
+  'diagnosis.asset': command({ effect: 'read', input: z.intersection(Asset, WatchTime), output: Verdict }),
   /** Lists what is wrong now, with one finding for each asset. Changes nothing. */
-  'doctor.all': command({ effect: 'read', input: WatchTime, output: Troubles }),
+  'diagnosis.all': command({ effect: 'read', input: WatchTime, output: Troubles }),
 };

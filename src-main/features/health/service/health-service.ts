@@ -104,8 +104,8 @@ export class HealthService {
         const packed = await promisify(gzip)(writeSnapshot(await this.#audit()));
         return packed.toString('base64');
       },
-      'doctor.thing': ({ watchMs, ...asset }) => this.#diagnose({ ...examiner, watchMs }, asset),
-      'doctor.all': async ({ watchMs }) => {
+      'diagnosis.asset': ({ watchMs, ...asset }) => this.#diagnose({ ...examiner, watchMs }, asset),
+      'diagnosis.all': async ({ watchMs }) => {
         target.requireRunning();
         const { listTroubles } = await import('./list-troubles.ts');
         const first = await this.#newSnapshot();

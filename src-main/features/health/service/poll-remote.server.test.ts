@@ -17,7 +17,7 @@ accounts { SYS { users: [{ user: sys, password: sys }] }, APP { jetstream: enabl
   });
 
   // The diagnosis must work even if nothing has polled these servers yet.
-  const why = await lab.core.hostFor('cli', 'context/app').call('doctor.thing', { kind: 'stream', stream: 'ODD' });
+  const why = await lab.core.hostFor('cli', 'context/app').call('diagnosis.asset', { kind: 'stream', stream: 'ODD' });
   expect(why.findings.map(({ code }) => code)).toContain('JETLAB_STREAM_KEYS');
 
   const [own, all] = await Promise.all(
@@ -89,11 +89,11 @@ test.concurrent('a frozen server is named as a silent replica, and no election i
   const host = lab.core.hostFor('cli', 'context/app');
 
   const named = async () => {
-    const { findings } = await host.call('doctor.thing', { kind: 'stream', stream: 'ORDERS', watchMs: 300 });
+    const { findings } = await host.call('diagnosis.asset', { kind: 'stream', stream: 'ORDERS', watchMs: 300 });
     return findings.find(({ code }) => code === 'stream.replica-down');
   };
   const finding = await until('the silent replica', named, { withinMs: 45_000 });
-  const { findings, next } = await host.call('doctor.consumer', { stream: 'ORDERS', consumer });
+  const { findings, next } = await host.call('diagnosis.consumer', { stream: 'ORDERS', consumer });
 
   expect(finding.cause).toBe('ORDERS has no contact with its replica on c.');
   expect(JSON.stringify([findings, next])).not.toMatch(/elect one|have elected/);
@@ -113,7 +113,7 @@ test.concurrent('a stream whose last replica answers without a leader has a caus
 
   const { findings } = await lab.core
     .hostFor('cli', 'context/app')
-    .call('doctor.thing', { kind: 'stream', stream: 'TWO', watchMs: 300 });
+    .call('diagnosis.asset', { kind: 'stream', stream: 'TWO', watchMs: 300 });
 
   expect(findings[0]).toMatchObject({ severity: 'critical', cause: expect.stringContaining('TWO') });
 });
@@ -136,8 +136,8 @@ test.concurrent('a stream of one replica and its consumer name their dead server
   await using lab = await openWith({ app: { url: `127.0.0.1:${server.clientPort}`, user: 'app', password: 'app' } });
   const host = lab.core.hostFor('cli', 'context/app');
 
-  const consumer = await host.call('doctor.consumer', { stream: 'SOLO', consumer: 'lone' });
-  const stream = await host.call('doctor.thing', { kind: 'stream', stream: 'SOLO', watchMs: 300 });
+  const consumer = await host.call('diagnosis.consumer', { stream: 'SOLO', consumer: 'lone' });
+  const stream = await host.call('diagnosis.asset', { kind: 'stream', stream: 'SOLO', watchMs: 300 });
 
   for (const { findings } of [consumer, stream]) {
     expect(findings[0]?.cause).toMatch(new RegExp(`\\b${made.cluster?.leader}\\b.*(only replica|0 of 1)`));
@@ -159,7 +159,7 @@ test.concurrent('a server that hears no other one does not speak for them', asyn
   for (const server of cluster.servers) if (server !== alone) server.signal('SIGSTOP');
 
   const warned = async () => {
-    const { findings } = await host.call('doctor.thing', { kind: 'stream', stream: 'SIDE', watchMs: 300 });
+    const { findings } = await host.call('diagnosis.asset', { kind: 'stream', stream: 'SIDE', watchMs: 300 });
     // In the first seconds of the silence, the answer is only a doubt, with the advice to ask again.
     return findings.find(({ severity, code }) => severity !== 'info' && code !== 'stream.late-quorum');
   };

@@ -75,7 +75,7 @@ test('limits are set only if the lab fits them, explain each refusal, and surviv
     await expect(lab.call('consumer.create', consumer('two'))).rejects.toThrow(refusal('max_consumers 1'));
     const load = lab.call('load.start', { stream: 'A', subjects: ['a'], rate: 1, size: 9_000 });
     await expect(load).rejects.toThrow(refusal('max_payload 8 KiB'));
-    const verdict = await lab.call('doctor.publish', { subject: 'a', size: 9_000, headers: [] });
+    const verdict = await lab.call('diagnosis.publish', { subject: 'a', size: 9_000, headers: [] });
     expect(JSON.stringify(verdict)).toContain(refusal('max_payload 8 KiB'));
   }
 

@@ -98,7 +98,7 @@ test('the old node dies while its only replica moves: its replacement does not e
   expect(failure).toMatchObject({ code: 'member-change-failed', help: wayOut });
   expect(on.operation.value?.plan.notes).toContainEqual(wayOut);
   expect(on.operation.value?.plan.groups[0]).toMatchObject({ outcome: 'at-risk', messages: null });
-  const answers = [lab.call('health.audit', null), lab.call('doctor.thing', { kind: 'stream', stream: 'BIG' })];
+  const answers = [lab.call('health.audit', null), lab.call('diagnosis.asset', { kind: 'stream', stream: 'BIG' })];
   const ways = JSON.stringify((await Promise.all(answers)).flatMap(({ findings }) => findings.map(({ ways }) => ways)));
   expect(ways).toContain('Nobody can start n3 again');
   expect(ways).not.toContain('Start n3');

@@ -20,9 +20,9 @@ test.for([
   const listed = await until('ONE is listed without figures', () => streams.value.find(({ untold }) => untold));
   const answers = await Promise.all([
     lab.call('health.audit', null),
-    lab.call('doctor.thing', { kind: 'stream', stream: 'ONE' }),
-    lab.call('doctor.consumer', { stream: 'ONE', consumer: 'c' }),
-    lab.call('doctor.publish', { subject: 'ONE', size: null, headers: [] }),
+    lab.call('diagnosis.asset', { kind: 'stream', stream: 'ONE' }),
+    lab.call('diagnosis.consumer', { stream: 'ONE', consumer: 'c' }),
+    lab.call('diagnosis.publish', { subject: 'ONE', size: null, headers: [] }),
   ]);
   const lost = await lab.call('stream.remove', { name: 'ONE', confirm: 'ONE' });
   await until('the list is empty', () => streams.value.length === 0);

@@ -69,18 +69,18 @@ test.concurrent.for(Object.entries(CASES))(
     ];
 
     // The prediction can take seconds on a busy machine, so it must not use up the delay of the real schedule.
-    let predicted = await lab.call('doctor.publish', { subject, size: 1, headers: dueAt(Date.now() + 60_000) });
+    let predicted = await lab.call('diagnosis.publish', { subject, size: 1, headers: dueAt(Date.now() + 60_000) });
     const due = Date.now() + DELAY_MS;
     await publish(subject, dueAt(due));
     // Use a schedule in another stream as a clock: it is due a second later, so once it has fired, the tested one was
     // due too.
     await publish(`clock.${name}.plan`, headersFor(due + 1_000, `clock.${name}.out`));
     if (isOverwritten) {
-      predicted = await lab.call('doctor.publish', { subject, size: 1, headers: [] });
+      predicted = await lab.call('diagnosis.publish', { subject, size: 1, headers: [] });
       await js.publish(subject, 'plain');
     }
     const { schedules } = await lab.call('schedule.list', { stream: name });
-    const diagnosed = await lab.call('doctor.thing', { kind: 'stream', stream: name, watchMs: 300 });
+    const diagnosed = await lab.call('diagnosis.asset', { kind: 'stream', stream: name, watchMs: 300 });
     if (filters[0] === '>') await (await (await js.consumers.get(name, 'c0')).next())?.ackAck();
     const lastSeq = async (stream: string) => (await manager.streams.info(stream)).state.last_seq;
     await until('the later schedule has fired', async () => (await lastSeq(`${name}_CLOCK`)) > 1, {

@@ -1,14 +1,14 @@
+import { checkAssets } from '#features/canvas/model/gesture/check-assets.ts';
 import { consumerName, type Design } from '#features/design/model/document.ts';
 import { environmentOn, ownValues, withValues, type Configured } from '#features/design/model/environment.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
-import { checkAssets } from '#features/design/model/wiring/assets.ts';
 import { readThroughConsumer } from '#features/design/model/wiring/cures.ts';
 import { only } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import type { BalanceRow, Cure, Loss } from './balance.ts';
 
 /** The edit that prevents a loss. `null` if there is none, or if the design has it already. */
-export function cureOf(canvas: Canvas, { cure }: Pick<Loss, 'cure'>): Outcome | null {
+export function cureOf(canvas: Canvas, { cure }: Pick<Loss, 'cure'>): OffersOrRefusal | null {
   if (cure === null) return null;
   if (cure.kind === 'read-through-consumer') {
     const isOverCore = canvas.system.routes.some(

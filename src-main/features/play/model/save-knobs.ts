@@ -6,7 +6,7 @@ import { writeMillis, writeShare } from '#features/design/model/flow/quantities.
 import { ownPublishers } from '#features/design/model/flow/rates.ts';
 import { inputsOf, type Input } from '#features/design/model/system/inputs.ts';
 import { only, withSubjects } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { DEFAULT_RATE } from './plan-play.ts';
 import { highestOf, scaledBy } from './plan-stand-ins.ts';
 import type { PlayedService } from './status.ts';
@@ -15,7 +15,7 @@ import type { PlayedService } from './status.ts';
 export function saveKnobs(
   canvas: Canvas,
   { name, knobs, changed }: Pick<PlayedService, 'name' | 'knobs' | 'changed'>,
-): Outcome | null {
+): OffersOrRefusal | null {
   const { instances, concurrency, handleMs, failShare, rateFactor } = knobs;
   const ofService = {
     ...(changed.includes('instances') && { instances: instances === 1 ? undefined : instances }),

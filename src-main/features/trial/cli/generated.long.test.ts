@@ -21,7 +21,7 @@ const SITUATIONS = [
   'crash',
 ] as const;
 
-test('the report agrees with the books of programs made at random', { timeout: 300_000 * SEEDS.length }, async () => {
+test('the report agrees with the logs of programs made at random', { timeout: 300_000 * SEEDS.length }, async () => {
   const seeds = inRotation(SEEDS, 12).values();
   const all: Comparison[] = [];
 

@@ -25,7 +25,7 @@ test.each([
   { name: 'early', parts: { order: 'ack-first' }, situation: 'crash', outcome: 'fail' },
   { name: 'job', parts: { takes: 'job', ids: 'none' }, situation: 'ack-lost', outcome: 'fail' },
   { name: 'table', parts: { fedBy: 'jetlab', results: 'unique-table' }, situation: 'redelivery', outcome: 'pass' },
-] as const)('the report on the program $name agrees with its books', async ({ name, parts, situation, outcome }) => {
+] as const)('the report on the program $name agrees with its own log', async ({ name, parts, situation, outcome }) => {
   const comparison = await tryGenerated(lab, { ...RIGHT, ...parts, name }, [situation]);
 
   expect(comparison, comparison.story).toMatchObject({ outcome, contradictions: [] });

@@ -12,7 +12,7 @@ import { CONFIRM_STOP, confirmFaults } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { PLAIN } from '#cli/format/style.ts';
 import { facts } from '#cli/format/table.ts';
-import { withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
+import { valueOf, withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { JUNIT_REPORT, OutputFile, pageKind } from '#cli/output-file.ts';
 import { Output } from '#cli/output.ts';
 import { readTextFile } from '#cli/text-file.ts';
@@ -101,7 +101,11 @@ export function tryCommand(command: Command, cli: () => Cli): void {
           .then(() => stop.abort());
         void lab.lost.catch((error: unknown) => stop.abort(error));
         const command = (await programOfProject(lab, cli(), plan.command)) ?? plan.command;
-        return runTrial(lab, { ...plan, command }, { signal: stop.signal, progress }).finally(() => progress.end());
+        return runTrial(
+          { ...lab, read: (name, params) => valueOf(lab, name, params) },
+          { ...plan, command },
+          { signal: stop.signal, progress },
+        ).finally(() => progress.end());
       });
       if (report === null) return void (process.exitCode = EXIT.interrupted);
       cli().out.answer(report, (style) => reportLines(report, style, plan));

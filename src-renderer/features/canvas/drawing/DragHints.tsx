@@ -2,7 +2,7 @@ import { useConnection } from '@xyflow/react';
 import { memo } from 'react';
 import type { Item, Point } from '#features/design/model/system/drawing.ts';
 import { curve } from '#features/design/model/system/links.ts';
-import type { Outcome } from '#features/design/model/wiring/offer.ts';
+import type { OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Kbd } from '#renderer/ui/Kbd.tsx';
@@ -86,7 +86,7 @@ const Targets = memo(function Targets({ scene, drag }: { scene: Scene; drag: Lin
 interface HintProps {
   scene: Scene;
   item: Item;
-  outcome: Outcome;
+  outcome: OffersOrRefusal;
   state: 'tinted' | 'labelled' | 'pointed';
 }
 
@@ -112,7 +112,7 @@ function Hint({ scene, item, outcome, state }: HintProps) {
   );
 }
 
-function Label({ outcome }: { outcome: Outcome }) {
+function Label({ outcome }: { outcome: OffersOrRefusal }) {
   return (
     <>
       <Icon name={'offers' in outcome ? 'plus' : 'cut'} size={12} />

@@ -3,7 +3,7 @@ import { canvasOf } from '#features/canvas/model/canvas-of.ts';
 import { renameBox } from '#features/canvas/model/gesture/rename.ts';
 import type { Design } from '#features/design/model/document.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
-import type { Offer, Outcome, Refusal } from '#features/design/model/wiring/offer.ts';
+import type { Offer, OffersOrRefusal, Refusal } from '#features/design/model/wiring/offer.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 
@@ -66,7 +66,7 @@ export function select(keys: readonly string[]): void {
  *
  * @param asksName whether to open a name field on the element that the gesture creates
  */
-export function perform(outcome: Outcome | null, { asksName = false } = {}): void {
+export function perform(outcome: OffersOrRefusal | null, { asksName = false } = {}): void {
   if (outcome === null) return;
   if ('offers' in outcome) {
     const [first, ...others] = outcome.offers;
@@ -78,7 +78,7 @@ export function perform(outcome: Outcome | null, { asksName = false } = {}): voi
 }
 
 /** Gives a box that the last gesture has made its name. The gesture's alternatives stay on offer. */
-export function nameNew(outcome: Outcome | null, name: string): void {
+export function nameNew(outcome: OffersOrRefusal | null, name: string): void {
   const { taken } = useCanvas.getState();
   perform(outcome);
   const design = useDesign.getState().history?.design;

@@ -2,12 +2,13 @@ import { addBox } from '#features/canvas/model/gesture/add.ts';
 import { connectToNothing } from '#features/canvas/model/gesture/connect-to-nothing.ts';
 import { connect } from '#features/canvas/model/gesture/connect.ts';
 import { duplicateBoxes } from '#features/canvas/model/gesture/duplicate.ts';
+import { outcomeOf } from '#features/canvas/model/gesture/join-offers.ts';
 import { describeLine, linesOf } from '#features/canvas/model/gesture/lines.ts';
 import { removeBoxes, removeLines } from '#features/canvas/model/gesture/remove.ts';
 import type { Column, Item, Link } from '#features/design/model/system/drawing.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
-import { outcomeOf, refuse } from '#features/design/model/wiring/make-offer.ts';
-import type { BoxKind, Line, Outcome } from '#features/design/model/wiring/offer.ts';
+import { refuse } from '#features/design/model/wiring/make-offer.ts';
+import type { BoxKind, Line, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import type { MenuEntry, MenuGroup } from '#renderer/ui/Menu.tsx';
 import { perform, useCanvas } from './canvas-state.ts';
@@ -72,7 +73,7 @@ export function removableLines({ lines, metered }: Link): readonly Line[] {
  * Returns, for each item on the canvas, what would happen if the user drew a line from the element `from` to that item.
  * Items for which such a line has no meaning are left out.
  */
-export function outcomesFrom({ canvas, items }: Scene, from: ElementId): Map<Item, Outcome> {
+export function outcomesFrom({ canvas, items }: Scene, from: ElementId): Map<Item, OffersOrRefusal> {
   return new Map(
     items.flatMap((item) => {
       // Only a service can draw to the output of another. Any other line is meant for the service that has the row.
@@ -155,7 +156,7 @@ function linesAt({ canvas }: Scene, element: ElementId | null): Line[] {
   return linesOf(canvas.system).filter(({ from, to }) => from === element || to === element);
 }
 
-function offerEntries(id: string, prefix: string, outcome: Outcome | null, asksName: boolean): MenuEntry[] {
+function offerEntries(id: string, prefix: string, outcome: OffersOrRefusal | null, asksName: boolean): MenuEntry[] {
   const offers = outcome !== null && 'offers' in outcome ? outcome.offers : [];
   return offers.map((offer, at) => ({
     id: `${id} ${at}`,

@@ -1,7 +1,7 @@
 import { connectToNothing } from '#features/canvas/model/gesture/connect-to-nothing.ts';
 import type { Item, Point } from '#features/design/model/system/drawing.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
-import type { Outcome } from '#features/design/model/wiring/offer.ts';
+import type { OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { outcomesFrom } from './commands.ts';
 import { elementOf, type Scene } from './scene.ts';
 
@@ -11,13 +11,13 @@ const SLACK = 12;
 /** What happens if the user releases a line at some point. `target` is `null` on the empty canvas. */
 export interface Drop {
   target: Item | null;
-  outcome: Outcome;
+  outcome: OffersOrRefusal;
 }
 
 /** A line that the user is dragging, with the outcome of releasing it on each box. */
 export class LineDrag {
   readonly source: Item;
-  readonly outcomes: ReadonlyMap<Item, Outcome>;
+  readonly outcomes: ReadonlyMap<Item, OffersOrRefusal>;
   readonly #scene: Scene;
   readonly #from: ElementId;
   readonly #onNothing = new Map<string, Drop | null>();

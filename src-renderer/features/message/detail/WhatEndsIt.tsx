@@ -8,7 +8,7 @@ const QUIET_MS = 300;
 
 /** Explains which limit or consumer keeps the message in the stream, and what will delete it. */
 export function WhatEndsIt({ stream, seq }: { stream: string; seq: number }) {
-  const { answer } = useAnswer('doctor.message', { stream, seq }, { quietMs: QUIET_MS });
+  const { answer } = useAnswer('diagnosis.message', { stream, seq }, { quietMs: QUIET_MS });
   if (answer?.seq !== seq || answer.stream !== stream) return null;
   return (
     <details className={cx(styles.part, styles.ends)}>
@@ -30,6 +30,6 @@ export function WhatEndsIt({ stream, seq }: { stream: string; seq: number }) {
 
 /** Explains why a sequence has no message, as far as the stream's counters and settings show it. */
 export function WhyItIsGone({ stream, seq }: { stream: string; seq: number }) {
-  const { error, isCurrent } = useAnswer('doctor.message', { stream, seq }, { quietMs: QUIET_MS });
+  const { error, isCurrent } = useAnswer('diagnosis.message', { stream, seq }, { quietMs: QUIET_MS });
   return isCurrent && error?.code === 'message-not-found' ? <SafeText text={error.help} /> : null;
 }

@@ -18,7 +18,7 @@ const CHIPS: Record<CopyState['at'], { kind: ChipKind; words: string }> = {
 
 /** Shows how a stream compares with the origins that it mirrors or sources. */
 export function CopiesPanel({ stream, isMirror }: { stream: string; isMirror: boolean }) {
-  const { answer, error } = useAnswer('doctor.copies', { stream }, { again: useNow(EVERY_MS) });
+  const { answer, error } = useAnswer('diagnosis.copies', { stream }, { again: useNow(EVERY_MS) });
   return (
     <Panel title={isMirror ? 'Mirror' : 'Sources'}>
       {error && <ErrorNote error={error} />}

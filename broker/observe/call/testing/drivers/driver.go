@@ -1,4 +1,4 @@
-// Runs the commands of its input with the Go client, and prints its own books. See ../generated-program.ts.
+// Runs the commands of its input with the Go client, and prints its own log. See ../generated-program.ts.
 package main
 
 import (

@@ -1,4 +1,4 @@
-// Runs the commands of its input with a JavaScript client, and prints its own books. See ../generated-program.ts.
+// Runs the commands of its input with a JavaScript client, and prints its own log. See ../generated-program.ts.
 import { createRequire } from 'node:module';
 import { createInterface } from 'node:readline';
 

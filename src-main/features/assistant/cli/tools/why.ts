@@ -39,15 +39,15 @@ export const why = tool({
       if (about === undefined) throw badInput('why', 'name the stream of the message with "about"');
       const stream = parseStream(about);
       const trace = await host.call('traces.read', { stream, sequence: seq }).catch(() => undefined);
-      return { trace: trace?.sentence, ...(await host.call('doctor.message', { stream, seq })) };
+      return { trace: trace?.sentence, ...(await host.call('diagnosis.message', { stream, seq })) };
     }
     if (about === undefined && subject === undefined) return audit(call, offset);
     const asset = { ...parseAsset(about ?? ''), ...(seconds && { watchMs: Math.round(seconds * 1_000) }) };
     const verdict = await (subject !== undefined
-      ? host.call('doctor.publish', { subject, size, headers: Object.entries(headers) })
+      ? host.call('diagnosis.publish', { subject, size, headers: Object.entries(headers) })
       : asset.kind === 'consumer'
-        ? host.call('doctor.consumer', asset)
-        : host.call('doctor.thing', asset));
+        ? host.call('diagnosis.consumer', asset)
+        : host.call('diagnosis.asset', asset));
     const { balance, findings, facts, checks, ...rest } = verdict;
     const { forTarget } = await import('#features/diagnosis/model/for-target.ts');
     const { cause, effect, action, proof } = answerOf(forTarget(verdict, call.session.cli.site, null));

@@ -8,14 +8,15 @@ import type { Store } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { boxesOf } from '#features/design/model/wiring/boxes.ts';
 import { applied, only, withSubjects } from '#features/design/model/wiring/make-offer.ts';
-import { freeServiceName, NEW_RATE } from '#features/design/model/wiring/new-items.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import { NEW_RATE } from '#features/design/model/wiring/new-items.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
+import { freeServiceName } from './new-boxes.ts';
 
 /**
  * Gives a design without services, such as an imported script, what it needs to play: a publisher for each stream, and
  * a reader for each consumer. `null` if it has services, or nothing to publish to.
  */
-export function addClients(canvas: Canvas): Outcome | null {
+export function addClients(canvas: Canvas): OffersOrRefusal | null {
   const { services, stores, subjects } = canvas.system;
   if (services.length > 0 || stores.length + subjects.length === 0) return null;
   return only(

@@ -6,16 +6,17 @@ import type { ElementId } from '#features/design/model/system/system.ts';
 import { checkStream, withConsumer, withStream } from '#features/design/model/wiring/assets.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/wiring/boxes.ts';
 import { applied, only, refuse } from '#features/design/model/wiring/make-offer.ts';
-import { freeServiceName, newBucket, newStream, newSubject } from '#features/design/model/wiring/new-items.ts';
-import type { BoxKind, Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
-import { consumerOf, readNewConsumer } from '#features/design/model/wiring/read-subjects.ts';
+import { newStream } from '#features/design/model/wiring/new-items.ts';
+import type { BoxKind, Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
+import { consumerOf, readNewConsumer } from './connect-consumer.ts';
+import { freeServiceName, newBucket, newSubject } from './new-boxes.ts';
 
 /**
  * Adds a box with an unused default name.
  *
  * @param near the selected element. It determines the stream of a new consumer, and the domain of a new subject
  */
-export function addBox(canvas: Canvas, kind: BoxKind, near: ElementId | null): Outcome {
+export function addBox(canvas: Canvas, kind: BoxKind, near: ElementId | null): OffersOrRefusal {
   const { design } = canvas;
   const selected = boxesOf(canvas).get(near);
   switch (kind) {
@@ -45,7 +46,7 @@ export function addBox(canvas: Canvas, kind: BoxKind, near: ElementId | null): O
   }
 }
 
-function addStore(canvas: Canvas, noun: string, stream: PlannedStream): Outcome {
+function addStore(canvas: Canvas, noun: string, stream: PlannedStream): OffersOrRefusal {
   return (
     checkStream(canvas.design, stream) ??
     only(
@@ -60,7 +61,7 @@ function addStore(canvas: Canvas, noun: string, stream: PlannedStream): Outcome 
   );
 }
 
-function addConsumer(canvas: Canvas, selected: Box | null): Outcome {
+function addConsumer(canvas: Canvas, selected: Box | null): OffersOrRefusal {
   if (selected && isSubjects(selected)) {
     const store = selected.subjects
       .map((subject) => boxesOf(canvas).storeOf(subject))

@@ -7,21 +7,16 @@ import type { Input } from '#features/design/model/system/inputs.ts';
 import { systemOf, type ElementId, type Store, type Subject } from '#features/design/model/system/system.ts';
 import { withStream } from '#features/design/model/wiring/assets.ts';
 import { boxesOf, type SubjectsBox } from '#features/design/model/wiring/boxes.ts';
-import {
-  afterEdit,
-  applied,
-  offer,
-  outcomeOf,
-  refuse,
-  withSubjects,
-} from '#features/design/model/wiring/make-offer.ts';
-import { freeName, newBucket, newSubject } from '#features/design/model/wiring/new-items.ts';
-import type { Canvas, Offer, Outcome } from '#features/design/model/wiring/offer.ts';
+import { applied, offer, refuse, withSubjects } from '#features/design/model/wiring/make-offer.ts';
+import { freeName } from '#features/design/model/wiring/new-items.ts';
+import type { Canvas, Offer, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { subscribe } from '#features/design/model/wiring/read-subjects.ts';
-import { storeSubjects } from '#features/design/model/wiring/store-subjects.ts';
+import { storeSubjects } from './connect-stream.ts';
+import { afterEdit, outcomeOf } from './join-offers.ts';
+import { newBucket, newSubject } from './new-boxes.ts';
 
 /** Returns the outcome of drawing a line from an input of a service: the input then causes an output. */
-export function connectInput(canvas: Canvas, input: Input, to: ElementId): Outcome | null {
+export function connectInput(canvas: Canvas, input: Input, to: ElementId): OffersOrRefusal | null {
   const boxes = boxesOf(canvas);
   const reader = boxes.input(to);
   if (reader)
@@ -46,7 +41,7 @@ export function connectInput(canvas: Canvas, input: Input, to: ElementId): Outco
 }
 
 /** Returns the outcome of drawing a line from an input to a free place: a new subject, request or bucket. */
-export function connectInputToNothing(canvas: Canvas, input: Input): Outcome {
+export function connectInputToNothing(canvas: Canvas, input: Input): OffersOrRefusal {
   const { subject } = newSubject(canvas, null);
   const bucket = newBucket(canvas.design, 'bucket');
   const send = (verb: Verb, label: string) =>
@@ -66,7 +61,7 @@ export function connectInputToNothing(canvas: Canvas, input: Input): Outcome {
   };
 }
 
-function toSubject(canvas: Canvas, input: Input, subject: Subject): Outcome {
+function toSubject(canvas: Canvas, input: Input, subject: Subject): OffersOrRefusal {
   const { name, planned } = subject;
   if (has(input, name)) return refuse(`${input.service} sends it for this input already.`);
   const send = (verb: Verb, label: string, words: string) =>
@@ -92,7 +87,7 @@ function toSubject(canvas: Canvas, input: Input, subject: Subject): Outcome {
 }
 
 /** A stream takes subjects, so the line makes one. Those that the service sends there by itself come first. */
-function toStream(canvas: Canvas, input: Input, store: Store): Outcome | null {
+function toStream(canvas: Canvas, input: Input, store: Store): OffersOrRefusal | null {
   const boxes = boxesOf(canvas);
   const stored = [...boxes.storedIn(store).keys()].filter(
     (subject) => boxes.storeOf(subject) === store && !has(input, subject.name),
@@ -134,7 +129,7 @@ function toStream(canvas: Canvas, input: Input, store: Store): Outcome | null {
   ]);
 }
 
-function toService(canvas: Canvas, input: Input, service: string): Outcome {
+function toService(canvas: Canvas, input: Input, service: string): OffersOrRefusal {
   const { subject } = newSubject(canvas, null);
   const send = (verb: Verb, way: Offer['way'], label: string, words: string): Offer => {
     const effect = effectOf(input, words);
@@ -159,7 +154,7 @@ function then(
   canvas: Canvas,
   design: Design,
   subject: string,
-  gesture: (next: Canvas, box: SubjectsBox) => Outcome,
+  gesture: (next: Canvas, box: SubjectsBox) => OffersOrRefusal,
 ): Offer[] {
   const next = { design, system: systemOf(design) };
   const box = boxesOf(next).get(`subject ${subject}`);

@@ -1,14 +1,16 @@
 import { addSubjects } from '#features/design/model/edit/items.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/wiring/boxes.ts';
-import { applied, only, outcomeOf } from '#features/design/model/wiring/make-offer.ts';
-import { freeServiceName, newBucket, newStream, newSubject } from '#features/design/model/wiring/new-items.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
-import { readNewConsumer } from '#features/design/model/wiring/read-subjects.ts';
-import { storeSubjects } from '#features/design/model/wiring/store-subjects.ts';
+import { applied, only } from '#features/design/model/wiring/make-offer.ts';
+import { newStream } from '#features/design/model/wiring/new-items.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
+import { readNewConsumer } from './connect-consumer.ts';
 import { connectInputToNothing } from './connect-input.ts';
+import { storeSubjects } from './connect-stream.ts';
 import { publish, toService, bucketLine } from './connect.ts';
 import { copyStream } from './copy-stream.ts';
+import { outcomeOf } from './join-offers.ts';
+import { freeServiceName, newBucket, newSubject } from './new-boxes.ts';
 
 /**
  * Returns the outcome of drawing a line into the empty space of a column: the gesture creates the missing box there.
@@ -18,7 +20,7 @@ export function connectToNothing(
   canvas: Canvas,
   from: ElementId,
   column: 'publishers' | 'subjects' | 'stores' | 'readers' | 'anywhere',
-): Outcome | null {
+): OffersOrRefusal | null {
   const input = boxesOf(canvas).input(from);
   if (input) return connectInputToNothing(canvas, input);
   const start = boxesOf(canvas).get(from);
@@ -51,13 +53,13 @@ export function connectToNothing(
   }
 }
 
-function newPublisher(canvas: Canvas, start: Box): Outcome | null {
+function newPublisher(canvas: Canvas, start: Box): OffersOrRefusal | null {
   const name = freeServiceName(canvas.design, 'service');
   if (isSubjects(start)) return publish(canvas, name, start, true);
   return start.is === 'bucket' ? bucketLine(canvas, name, 'puts', start.store.config, `service ${name}`) : null;
 }
 
-function publishNew(canvas: Canvas, service: string): Outcome {
+function publishNew(canvas: Canvas, service: string): OffersOrRefusal {
   const subject = { ...newSubject(canvas, null), publishers: [service] };
   return only(canvas, 'Publish a new subject', `let ${service} publish a new subject`, () => ({
     design: applied(canvas.design, addSubjects(canvas.design, [subject])),
@@ -65,7 +67,7 @@ function publishNew(canvas: Canvas, service: string): Outcome {
   }));
 }
 
-function newStore(canvas: Canvas, start: Box): Outcome | null {
+function newStore(canvas: Canvas, start: Box): OffersOrRefusal | null {
   const { design } = canvas;
   if (isSubjects(start)) {
     const boxes = boxesOf(canvas);

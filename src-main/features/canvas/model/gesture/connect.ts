@@ -5,22 +5,17 @@ import type { ElementId, Store } from '#features/design/model/system/system.ts';
 import { withConsumer, withStream } from '#features/design/model/wiring/assets.ts';
 import { boxesOf, isSubjects, type Box, type SubjectsBox } from '#features/design/model/wiring/boxes.ts';
 import { namesOf, offer, only, refuse, withSubjects, type Draft } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
-import {
-  consumerOf,
-  filterConsumer,
-  readConsumer,
-  subscribe,
-  withOwn,
-} from '#features/design/model/wiring/read-subjects.ts';
-import { storeSubjects } from '#features/design/model/wiring/store-subjects.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
+import { readConsumer, subscribe, withOwn } from '#features/design/model/wiring/read-subjects.ts';
+import { consumerOf, filterConsumer } from './connect-consumer.ts';
 import { connectInput } from './connect-input.ts';
+import { storeSubjects } from './connect-stream.ts';
 import { copyStream } from './copy-stream.ts';
 import { mapSubject } from './map-subject.ts';
 import { withOtherMeanings } from './other-meanings.ts';
 
 /** Returns the outcome of drawing a line from one element to another; `null` if such a line has no meaning. */
-export function connect(canvas: Canvas, from: ElementId, to: ElementId): Outcome | null {
+export function connect(canvas: Canvas, from: ElementId, to: ElementId): OffersOrRefusal | null {
   const boxes = boxesOf(canvas);
   const [input, reader] = [boxes.input(from), boxes.input(to)];
   if (input) return from === to ? null : connectInput(canvas, input, to);
@@ -56,7 +51,7 @@ export function connect(canvas: Canvas, from: ElementId, to: ElementId): Outcome
  *
  * @param isNew whether the gesture creates the service
  */
-export function toService(canvas: Canvas, from: Box, service: string, isNew: boolean): Outcome | null {
+export function toService(canvas: Canvas, from: Box, service: string, isNew: boolean): OffersOrRefusal | null {
   switch (from.is) {
     case 'service':
       return null;
@@ -73,7 +68,7 @@ export function toService(canvas: Canvas, from: Box, service: string, isNew: boo
 }
 
 /** Returns the outcome of drawing a line from a service to a subject or domain: the service becomes a publisher. */
-export function publish(canvas: Canvas, service: string, to: SubjectsBox, isNew: boolean): Outcome {
+export function publish(canvas: Canvas, service: string, to: SubjectsBox, isNew: boolean): OffersOrRefusal {
   const names = to.subjects.filter(({ planned }) => !planned.publishers?.includes(service)).map(({ name }) => name);
   if (names.length === 0) return refuse(`${service} publishes it already.`);
   return only(
@@ -99,7 +94,7 @@ export function bucketLine(
   field: 'puts' | 'watches',
   bucket: PlannedStream,
   element: ElementId | null,
-): Outcome {
+): OffersOrRefusal {
   const label = bucket.name.slice(bucket.name.indexOf('_') + 1);
   const uses = canvas.design.services?.find(({ name }) => name === service)?.[field] ?? [];
   if (uses.includes(bucket.name)) return refuse(`${service} ${field === 'puts' ? 'puts into' : 'watches'} it already.`);
@@ -113,7 +108,7 @@ export function bucketLine(
   }));
 }
 
-function readStream(canvas: Canvas, store: Store, service: string, isNew: boolean): Outcome {
+function readStream(canvas: Canvas, store: Store, service: string, isNew: boolean): OffersOrRefusal {
   const known = store.consumers.find((consumer) => consumer.service?.name === service);
   if (known) {
     const instead = consumerFilters(known.config).length === 0 ? null : `Draw a subject to ${known.name} to read more.`;

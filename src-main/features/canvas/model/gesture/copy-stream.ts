@@ -5,7 +5,7 @@ import { originsOf } from '#features/design/model/system/routes.ts';
 import type { Store } from '#features/design/model/system/system.ts';
 import { checkStream, chosenSubjects, withStream } from '#features/design/model/wiring/assets.ts';
 import { newError, offer, refuse } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 
 /**
  * Returns the outcome of drawing a line between two streams: `to` gets `from` as a source. A mirror is offered too if
@@ -13,7 +13,7 @@ import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
  *
  * @param isNew whether the gesture creates the stream `to`
  */
-export function copyStream(canvas: Canvas, from: Store, to: PlannedStream, isNew: boolean): Outcome {
+export function copyStream(canvas: Canvas, from: Store, to: PlannedStream, isNew: boolean): OffersOrRefusal {
   const { design } = canvas;
   const origins = originsOf(to);
   if (origins.some(({ name, isExternal }) => name === from.name && !isExternal))

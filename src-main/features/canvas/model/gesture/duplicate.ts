@@ -35,12 +35,12 @@ import {
   consumerNameFor,
   freeConsumerName,
   freeName,
-  freeServiceName,
   freeStreamName,
 } from '#features/design/model/wiring/new-items.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { streamPatternsOf, withFilters } from '#features/design/model/wiring/patterns.ts';
 import { renamedSubscriber } from '../references.ts';
+import { freeServiceName } from './new-boxes.ts';
 import { inDomain } from './rename-subjects.ts';
 
 /**
@@ -48,7 +48,7 @@ import { inDomain } from './rename-subjects.ts';
  * exist twice, such as a second consumer of a work queue. A line between two selected boxes is drawn between their
  * copies.
  */
-export function duplicateBoxes(canvas: Canvas, elements: readonly ElementId[]): Outcome {
+export function duplicateBoxes(canvas: Canvas, elements: readonly ElementId[]): OffersOrRefusal {
   const boxes = [...new Set(elements)].flatMap((element) => boxesOf(canvas).get(element) ?? []);
   const [first] = boxes;
   if (!first) return refuse('Nothing is selected.');

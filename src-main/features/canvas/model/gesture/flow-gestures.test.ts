@@ -6,7 +6,7 @@ import { layOutByFlow } from '#features/design/model/system/flow/by-flow.ts';
 import { inputsOf } from '#features/design/model/system/inputs.ts';
 import { printChanged } from '#features/design/model/text/keep-lines.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { after, canvasOf, elementsOf, picker, randomGesture, sampleText } from '../testing/gestures.ts';
 import { addClients } from './add-clients.ts';
 import { connectToNothing } from './connect-to-nothing.ts';
@@ -18,7 +18,7 @@ import { withGesture } from './with-gesture.ts';
 const read = (text: string) => canvasOf(parseDesign(text).design ?? {});
 const shop = read(sampleText('shop'));
 const MAIL = 'input mail.send mailer';
-const labels = (outcome: Outcome | null) =>
+const labels = (outcome: OffersOrRefusal | null) =>
   outcome && 'offers' in outcome ? outcome.offers.map(({ label }) => label) : outcome;
 const sentences = ({ system }: Canvas) => linesOf(system).map(describeLine).toSorted();
 const serviceIn = ({ design }: Canvas, name: string) => design.services?.find((service) => service.name === name);
@@ -106,7 +106,7 @@ describe('a line to a stream', () => {
 
 test('a line that exists offers its other meanings, and the handler stays', () => {
   const CAPTURED = 'subject payments.{id}.captured';
-  const othersOf = (canvas: Canvas): Outcome => {
+  const othersOf = (canvas: Canvas): OffersOrRefusal => {
     const outcome = connect(canvas, CAPTURED, 'service shipping');
     return { offers: (outcome && 'refusal' in outcome && outcome.refusal.others?.()) as never };
   };

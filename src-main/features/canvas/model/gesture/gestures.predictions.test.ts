@@ -25,11 +25,11 @@ import { printDesign } from '#features/design/model/text/print.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { consumerWire, wire } from '#features/design/model/wire-config.ts';
 import { boxesOf, isSubjects } from '#features/design/model/wiring/boxes.ts';
-import { newBucket } from '#features/design/model/wiring/new-items.ts';
 import type { Canvas, Line } from '#features/design/model/wiring/offer.ts';
 import { streamPatternsOf } from '#features/design/model/wiring/patterns.ts';
 import { after, canvasOf, elementsOf, picker, randomGesture, START_TEXTS, WIRED } from '../testing/gestures.ts';
 import { connect } from './connect.ts';
+import { newBucket } from './new-boxes.ts';
 import { renameBox } from './rename.ts';
 
 /*

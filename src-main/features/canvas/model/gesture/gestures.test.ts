@@ -13,7 +13,7 @@ import { reviewDesigns } from '#features/design/model/review/review.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { printChanged } from '#features/design/model/text/keep-lines.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { describeService } from '../arrange.ts';
 import { impactOf } from '../impact.ts';
 import { after, canvasOf, PIPES } from '../testing/gestures.ts';
@@ -30,9 +30,9 @@ const CREATED = 'subject orders.{region}.created';
 const PAID = 'subject orders.{region}.paid';
 const CANCELLED = 'subject orders.{region}.cancelled';
 
-const labels = (outcome: Outcome | null) =>
+const labels = (outcome: OffersOrRefusal | null) =>
   outcome && 'offers' in outcome ? outcome.offers.map(({ label }) => label) : outcome?.refusal;
-const effect = (outcome: Outcome) => ('offers' in outcome ? outcome.offers[0].effect : outcome.refusal.reason);
+const effect = (outcome: OffersOrRefusal) => ('offers' in outcome ? outcome.offers[0].effect : outcome.refusal.reason);
 const sentences = ({ system }: Canvas): string[] => linesOf(system).map(describeLine).toSorted();
 const drawn = (canvas: Canvas, from: ElementId, to: ElementId, at = 0) => after(canvas, connect(canvas, from, to), at);
 const renamed = (canvas: Canvas, element: ElementId, name: string) => after(canvas, renameBox(canvas, element, name));

@@ -5,10 +5,10 @@ import type { Subject } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { boxesOf } from '#features/design/model/wiring/boxes.ts';
 import { only, refuse, serverRefuses } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 
 /** Returns the outcome of drawing a line between two subjects, which adds a subject mapping. */
-export function mapSubject(canvas: Canvas, from: Subject, to: Subject): Outcome {
+export function mapSubject(canvas: Canvas, from: Subject, to: Subject): OffersOrRefusal {
   const { design, system } = canvas;
   const source = toPattern(from.name);
   const existing = system.mappings.find((mapping) => mapping.from === from);

@@ -4,13 +4,19 @@ import { withService } from '#features/design/model/edit/service-uses.ts';
 import { queueOf, instanceTokens } from '#features/design/model/flow/handlers.ts';
 import { systemOf } from '#features/design/model/system/system.ts';
 import { boxesOf, type SubjectsBox } from '#features/design/model/wiring/boxes.ts';
-import { afterEdit, settle, withSubjects } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Offer, Outcome } from '#features/design/model/wiring/offer.ts';
+import { settle, withSubjects } from '#features/design/model/wiring/make-offer.ts';
+import type { Canvas, Offer, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { subscribe } from '#features/design/model/wiring/read-subjects.ts';
+import { afterEdit } from './join-offers.ts';
 import { Removal } from './removal.ts';
 
 /** If a line from a subject to a service is refused because it exists, adds its other meanings to the refusal. */
-export function withOtherMeanings(canvas: Canvas, from: SubjectsBox, service: string, outcome: Outcome): Outcome {
+export function withOtherMeanings(
+  canvas: Canvas,
+  from: SubjectsBox,
+  service: string,
+  outcome: OffersOrRefusal,
+): OffersOrRefusal {
   if ('offers' in outcome || from.is !== 'subject') return outcome;
   return { refusal: { ...outcome.refusal, others: () => otherMeanings(canvas, from, service) } };
 }

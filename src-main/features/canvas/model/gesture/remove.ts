@@ -1,10 +1,10 @@
 import type { Design, PlannedService } from '#features/design/model/document.ts';
 import type { Input } from '#features/design/model/system/inputs.ts';
 import { kindAndName, systemOf, type ElementId, type Subject } from '#features/design/model/system/system.ts';
-import { checkAssets } from '#features/design/model/wiring/assets.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/wiring/boxes.ts';
 import { namesOf, only, refuse, settle } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Line, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, Line, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
+import { checkAssets } from './check-assets.ts';
 import { describeLine, linesOf } from './lines.ts';
 import { Removal } from './removal.ts';
 
@@ -12,7 +12,7 @@ import { Removal } from './removal.ts';
  * Removes boxes and their lines. The offer's `effect` names the streams and consumers that are removed as a
  * consequence.
  */
-export function removeBoxes(canvas: Canvas, elements: readonly ElementId[]): Outcome {
+export function removeBoxes(canvas: Canvas, elements: readonly ElementId[]): OffersOrRefusal {
   const boxes = [...new Set(elements)].flatMap((element) => boxesOf(canvas).get(element) ?? []);
   if (boxes.length === 0)
     return removeInputs(
@@ -40,7 +40,7 @@ export function removeBoxes(canvas: Canvas, elements: readonly ElementId[]): Out
 }
 
 /** Removes the handlers of inputs. Of an input without one, it removes the lines that deliver it. */
-function removeInputs(canvas: Canvas, inputs: readonly Input[]): Outcome {
+function removeInputs(canvas: Canvas, inputs: readonly Input[]): OffersOrRefusal {
   if (inputs.length === 0) return refuse('Nothing is selected.');
   const handled = inputs.filter(({ handler }) => handler !== null);
   if (handled.length === 0) {
@@ -64,7 +64,7 @@ function removeInputs(canvas: Canvas, inputs: readonly Input[]): Outcome {
  * Removes lines. This never widens the subjects of a stream or the filters of a consumer. A line that starts or ends at
  * a domain represents the lines of all its subjects.
  */
-export function removeLines(canvas: Canvas, selected: readonly Line[]): Outcome {
+export function removeLines(canvas: Canvas, selected: readonly Line[]): OffersOrRefusal {
   const boxes = boxesOf(canvas);
   const ends = (element: ElementId): ElementId[] => {
     const box = boxes.get(element);

@@ -12,7 +12,7 @@ import { SubjectRoutes } from '#features/design/model/system/routes.ts';
 import { systemOf, type Store, type Subject } from '#features/design/model/system/system.ts';
 import { checkPlannedSubject, placeholderNames, toPattern } from '#features/design/model/tokens.ts';
 import { isInBranch } from '#features/design/model/tree/token-tree.ts';
-import { checkAssets, chosenSubjects } from '#features/design/model/wiring/assets.ts';
+import { chosenSubjects } from '#features/design/model/wiring/assets.ts';
 import { boxesOf, type SubjectsBox } from '#features/design/model/wiring/boxes.ts';
 import {
   applied,
@@ -26,6 +26,7 @@ import type { Canvas } from '#features/design/model/wiring/offer.ts';
 import { branchOf, domainTokens, streamPatternsOf, withFilters } from '#features/design/model/wiring/patterns.ts';
 import { findChangedRecipient } from '../recipients.ts';
 import { followOnMap } from '../references.ts';
+import { checkAssets } from './check-assets.ts';
 import { destinationOf } from './map-subject.ts';
 
 type Renames = ReadonlyMap<Subject, string>;

@@ -17,7 +17,7 @@ import {
   type Refused,
 } from '#features/design/model/wiring/make-offer.ts';
 import { consumerNameFor, freeConsumerName } from '#features/design/model/wiring/new-items.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { followOnMap, followService } from '../references.ts';
 import { renameSubjectsBox } from './rename-subjects.ts';
 
@@ -27,7 +27,7 @@ import { renameSubjectsBox } from './rename-subjects.ts';
  * @param typed the name as the canvas shows it, so without `KV_` or `OBJ_` for a bucket
  * @param isNew whether the box has just been added with a default name. The rename may then change which lines it has
  */
-export function renameBox(canvas: Canvas, element: ElementId, typed: string, { isNew = false } = {}): Outcome {
+export function renameBox(canvas: Canvas, element: ElementId, typed: string, { isNew = false } = {}): OffersOrRefusal {
   const box = boxesOf(canvas).get(element);
   const name = typed.trim();
   if (!box) return refuse(`The design has no ${element}.`);

@@ -3,7 +3,7 @@ import type { ElementId } from '#features/design/model/system/system.ts';
 import { boxesOf } from '#features/design/model/wiring/boxes.ts';
 import { readThroughConsumer } from '#features/design/model/wiring/cures.ts';
 import { applied, refuse, withSubjects, type Refused } from '#features/design/model/wiring/make-offer.ts';
-import type { Canvas, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { canvasOf } from '../canvas-of.ts';
 import { addBox } from './add.ts';
 import { connect } from './connect.ts';
@@ -47,7 +47,7 @@ export function withGesture(design: Design, gesture: NamedGesture): Drawn {
   }
 }
 
-function taken({ design }: Canvas, outcome: Outcome): Drawn {
+function taken({ design }: Canvas, outcome: OffersOrRefusal): Drawn {
   if ('refusal' in outcome) return outcome;
   // As data, a line from a subject to a service is a core subscription. `read-through-consumer` says the other thing.
   const { change, element } = (outcome.offers.find(({ way }) => way === 'core') ?? outcome.offers[0]).edit();

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { consumerElement, systemOf, type ElementId } from '#features/design/model/system/system.ts';
-import type { Canvas, Line, Outcome } from '#features/design/model/wiring/offer.ts';
+import type { Canvas, Line, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 import { addBox } from '../gesture/add.ts';
 import { connectToNothing } from '../gesture/connect-to-nothing.ts';
 import { connect } from '../gesture/connect.ts';
@@ -13,11 +13,11 @@ import { removeBoxes, removeLines } from '../gesture/remove.ts';
 import { renameBox } from '../gesture/rename.ts';
 
 export type Gesture =
-  | { is: 'add' | 'drop' | 'duplicate'; text: string; outcome: Outcome | null }
-  | { is: 'connect'; text: string; outcome: Outcome | null; line: Line }
-  | { is: 'rename'; text: string; outcome: Outcome; element: ElementId; name: string }
-  | { is: 'remove-boxes'; text: string; outcome: Outcome; elements: ElementId[] }
-  | { is: 'remove-lines'; text: string; outcome: Outcome; lines: Line[] };
+  | { is: 'add' | 'drop' | 'duplicate'; text: string; outcome: OffersOrRefusal | null }
+  | { is: 'connect'; text: string; outcome: OffersOrRefusal | null; line: Line }
+  | { is: 'rename'; text: string; outcome: OffersOrRefusal; element: ElementId; name: string }
+  | { is: 'remove-boxes'; text: string; outcome: OffersOrRefusal; elements: ElementId[] }
+  | { is: 'remove-lines'; text: string; outcome: OffersOrRefusal; lines: Line[] };
 
 /**
  * A hand-written design with comments, a work queue, a placeholder as first token, and consumers that are assigned to
@@ -104,7 +104,7 @@ export function canvasOf(part: Partial<Design>): Canvas {
 }
 
 /** Returns the canvas after accepting the offer at index `at`. Throws if the gesture is refused. */
-export function after(canvas: Canvas, outcome: Outcome | null, at = 0): Canvas {
+export function after(canvas: Canvas, outcome: OffersOrRefusal | null, at = 0): Canvas {
   const chosen = outcome && 'offers' in outcome ? outcome.offers[at] : undefined;
   if (!chosen) throw new Error(`no offer ${at}: ${JSON.stringify(outcome)}`);
   return canvasOf(applyChange(canvas.design, chosen.edit().change).design);

@@ -17,7 +17,7 @@ import { SubjectRoutes } from './routes.ts';
 /*
  * `systemOf` combines a design and the observed traffic into a `System`, which has all routes of the messages.
  * `by-domain.ts` and `by-service.ts` lay a system out as a `Drawing`, and `draw.ts` turns that into shapes for the
- * window and for the SVG, PNG and HTML exports. `impact.ts`, the Mermaid and C4 exports, and the review of two versions
+ * window and for the SVG, PNG and HTML exports. The impact of an outage, the Mermaid and C4 exports, and the review of two versions
  * use the `System` directly.
  */
 

@@ -60,31 +60,6 @@ export function checkFilters(design: Design, consumer: PlannedConsumer): Refused
 }
 
 /**
- * Checks the streams and consumers that are new or changed in `after`, and returns the first refusal; `null` if there
- * is none.
- */
-export function checkAssets(before: Design, after: Design): Refused | null {
-  const old = new Set<unknown>([...before.streams, ...before.consumers]);
-  for (const stream of after.streams.filter((item) => !old.has(item))) {
-    const was = before.streams.find(({ name }) => name === stream.name);
-    const refused = checkStream(
-      was ? withStream(after, was) : { ...after, streams: after.streams.filter((other) => other !== stream) },
-      stream,
-    );
-    if (refused) return refused;
-  }
-  for (const consumer of after.consumers.filter((item) => !old.has(item))) {
-    const was = before.consumers.find((other) => isSameConsumer(other, consumer));
-    const refused = checkConsumer(
-      was ? withConsumer(after, was) : { ...after, consumers: after.consumers.filter((other) => other !== consumer) },
-      consumer,
-    );
-    if (refused) return refused;
-  }
-  return null;
-}
-
-/**
  * Returns the subjects that the user chose for a stream. If a stream has no subjects, the server uses the stream's name
  * as its subject. That subject counts as chosen only if the design plans it.
  */
@@ -93,6 +68,6 @@ export function chosenSubjects({ subjects }: Design, stream: PlannedStream): rea
   return streamSubjects(stream).filter((own) => subjects.some(({ subject }) => subject === own));
 }
 
-function isSameConsumer(a: PlannedConsumer, b: PlannedConsumer): boolean {
+export function isSameConsumer(a: PlannedConsumer, b: PlannedConsumer): boolean {
   return a.stream === b.stream && consumerName(a) === consumerName(b);
 }

@@ -8,7 +8,7 @@ import { handlersOf, type Handler } from '../flow/handlers.ts';
 import type { Wrong } from '../lint/config-rules.ts';
 import { readersOf, serviceNames } from '../system/consumer-readers.ts';
 import { systemOf, type ElementId } from '../system/system.ts';
-import type { Canvas, Edit, Offer, Outcome, Refusal } from './offer.ts';
+import type { Canvas, Offer, OffersOrRefusal, Refusal } from './offer.ts';
 
 /** The design after a gesture, before `settle` has undone the gesture's unwanted side effects. */
 export interface Draft {
@@ -40,34 +40,8 @@ export function offer(canvas: Canvas, label: string, effect: string, draft: () =
 }
 
 /** Creates the outcome of a gesture that has only one possible edit, so that the user need not choose. */
-export function only(canvas: Canvas, label: string, effect: string, draft: () => Draft): Outcome {
+export function only(canvas: Canvas, label: string, effect: string, draft: () => Draft): OffersOrRefusal {
   return { offers: [offer(canvas, label, effect, draft)] };
-}
-
-/**
- * Joins two edits into one gesture: `first` has been made, and `outcome` is that of a gesture on its result.
- *
- * @param finish changes the result of each offer once more
- */
-export function afterEdit(
-  canvas: Canvas,
-  first: Design,
-  outcome: Outcome | null,
-  finish: (design: Design, edit: Edit) => { design: Design } & Omit<Edit, 'change'>,
-): Offer[] {
-  return (outcome && 'offers' in outcome ? outcome.offers : []).map((second) => ({
-    ...second,
-    edit: () => {
-      const made = second.edit();
-      const { design, ...edit } = finish(applied(first, made.change), made);
-      return { ...edit, change: changeBetween(canvas.design, design, made.change.title) };
-    },
-  }));
-}
-
-/** The outcome with these offers; `null` if there are none. */
-export function outcomeOf([first, ...others]: readonly Offer[]): Outcome | null {
-  return first === undefined ? null : { offers: [first, ...others] };
 }
 
 /** Creates a refusal by Jetlab, for a gesture whose result the server might accept. */

@@ -3,8 +3,8 @@ import type { Change } from '../edit/change.ts';
 import type { ElementId, System } from '../system/system.ts';
 
 /*
- * A gesture on the canvas is a small edit of the design. The functions of this folder say what a gesture would do; the
- * window shows that, and applies the edit when the user releases the pointer.
+ * Edits that connect the services, subjects, streams and consumers of a design. Each is offered with its effect, or
+ * refused with a reason. The fixes of the lint, designs from programs and the gestures of the canvas build on them.
  */
 
 /** The design that a gesture edits, with the services, streams and routes derived from it. See `canvasOf`. */
@@ -56,7 +56,7 @@ export interface Refusal {
 }
 
 /** The offers of a gesture, with the default offer first, or the reason why the gesture is refused. */
-export type Outcome = { offers: readonly [Offer, ...Offer[]] } | { refusal: Refusal };
+export type OffersOrRefusal = { offers: readonly [Offer, ...Offer[]] } | { refusal: Refusal };
 
 /**
  * A line on the canvas, which represents one decision in the design. Messages flow from `from` to `to`, and the kinds

@@ -13,59 +13,11 @@ import type { Store, Subject } from '../system/system.ts';
 import { placeholderNames, toPattern } from '../tokens.ts';
 import { checkFilters, withConsumer, withStream } from './assets.ts';
 import { boxesOf, type ConsumerBox, type SubjectsBox } from './boxes.ts';
-import { namesOf, offer, only, refuse, withSubjects, type Draft, type Refused } from './make-offer.ts';
+import { namesOf, offer, only, refuse, withSubjects, type Draft } from './make-offer.ts';
 import { consumerNameFor, newConsumer } from './new-items.ts';
-import type { Canvas, Offer, Outcome } from './offer.ts';
+import type { Canvas, Offer, OffersOrRefusal } from './offer.ts';
 import { wildcardsOver, withFilters } from './patterns.ts';
-import { storings, streamFor, withCritical } from './store-subjects.ts';
-
-/**
- * Returns the outcome of drawing a line from a subject or domain to a consumer: the subjects join the consumer's
- * filter.
- */
-export function filterConsumer(canvas: Canvas, from: SubjectsBox, { store, consumer, name }: ConsumerBox): Outcome {
-  const boxes = boxesOf(canvas);
-  const stored = boxes.storedIn(store);
-  let { design } = canvas;
-  let subjects: readonly Subject[] = from.subjects.filter((subject) => stored.has(subject));
-  const isStored = subjects.length > 0;
-  if (!isStored) {
-    if (store.kind !== 'stream') return refuse(`${store.label} takes keys, not subjects.`);
-    const ways = storings(canvas, from.subjects, store.config);
-    if ('refusal' in ways) return refuse(ways.refusal.reason, ways.refusal.instead);
-    // Make the stream capture the exact subjects and not a wildcard, because a consumer without a filter would also get
-    // everything else that the wildcard matches.
-    const way = ways.at(-1) ?? ways[0];
-    subjects = way.subjects.filter((subject) => from.subjects.includes(subject));
-    design = withStream(withCritical(design, subjects), way.stream);
-  }
-  const filters = consumerFilters(consumer.config);
-  const isRead = (subject: Subject): boolean => boxes.routesOf(subject).some((route) => route.consumer === consumer);
-  if (filters.length > 0 && subjects.every(isRead)) return refuse(`${name} reads it already.`);
-  const keepsAll = filters.length === 0 && !isStored;
-  const next = keepsAll
-    ? consumer.config
-    : withFilters(consumer.config, joined(filters, filtersFor(canvas, store, subjects, from.is === 'domain')));
-  const refused = checkFilters(design, next);
-  if (refused) return refused;
-  const what = namesOf(subjects.map((subject) => subject.name));
-  const draft = (): Draft => reading(withConsumer(design, next), subjects, [next], consumer.service?.name ?? null);
-  if (!isStored)
-    return only(
-      canvas,
-      `Store it, and let ${name} read it`,
-      `store ${what} in ${store.label}, and let ${name} read it`,
-      draft,
-    );
-  if (filters.length > 0)
-    return only(canvas, `Add to the filter of ${name}`, `let ${name} read ${what} from ${store.label}`, draft);
-  return only(
-    canvas,
-    `Limit ${name} to this`,
-    `let ${name} read only ${what}, instead of all subjects of ${store.label}`,
-    draft,
-  );
-}
+import { storings, streamFor } from './store-subjects.ts';
 
 /**
  * Returns the outcome of drawing a line from a subject or domain to a service. It can offer a consumer, which comes
@@ -73,7 +25,7 @@ export function filterConsumer(canvas: Canvas, from: SubjectsBox, { store, consu
  *
  * @param isNew whether the gesture creates the service
  */
-export function subscribe(canvas: Canvas, from: SubjectsBox, service: string, isNew: boolean): Outcome {
+export function subscribe(canvas: Canvas, from: SubjectsBox, service: string, isNew: boolean): OffersOrRefusal {
   const boxes = boxesOf(canvas);
   const routeOf = (subject: Subject) => boxes.routesOf(subject).find(({ reader }) => reader?.name === service);
   const subjects = from.subjects.filter((subject) => !routeOf(subject));
@@ -160,7 +112,12 @@ export function withOwn(design: Design, service: string, entry: string): Design 
  * Lets a service read subjects through consumers. It extends a consumer that the service has on the stream, or else
  * adds one. A subject that no stream stores yet is also added to a stream.
  */
-export function readDurably(canvas: Canvas, subjects: readonly Subject[], service: string, isNew: boolean): Outcome {
+export function readDurably(
+  canvas: Canvas,
+  subjects: readonly Subject[],
+  service: string,
+  isNew: boolean,
+): OffersOrRefusal {
   const boxes = boxesOf(canvas);
   const ownIn = (store: Store) => store.consumers.find((consumer) => consumer.service?.name === service)?.config;
   const storeOf = (subject: Subject): Store | null =>
@@ -212,67 +169,13 @@ export function readDurably(canvas: Canvas, subjects: readonly Subject[], servic
   );
 }
 
-/**
- * Creates the consumer for a line from a stream to a service. It reads all subjects of the stream, or in a work queue
- * the subjects that no other consumer reads.
- *
- * @param service `null` for a consumer that no service reads yet
- */
-export function consumerOf(
-  canvas: Canvas,
-  store: Store,
-  service: string | null,
-): { consumer: PlannedConsumer } | Refused {
-  const boxes = boxesOf(canvas);
-  const consumer = newConsumer(canvas.design, store.name, service === null ? 'consumer' : consumerNameFor(service));
-  const isShared = store.config['retention'] === 'workqueue' && store.consumers.length > 0;
-  const unread = isShared
-    ? [...boxes.storedIn(store).keys()].filter(
-        (subject) => !boxes.routesOf(subject).some((route) => route.consumer && route.stores.at(-1) === store),
-      )
-    : [];
-  const next = withFilters(consumer, joined([], filtersFor(canvas, store, unread, false)));
-  const refused = checkFilters(canvas.design, next);
-  if (!refused) return { consumer: next };
-  if (!isShared) return refused;
-  const reason = `${store.label} is a work queue, and its messages go to ${namesOf(
-    store.consumers.map(({ name }) => name),
-    'consumer',
-  )} already.`;
-  return {
-    refusal: {
-      ...refused.refusal,
-      reason,
-      instead: 'Remove a subject from a consumer first, or use limits retention.',
-    },
-  };
-}
-
-/**
- * Adds a consumer to `store`, filtered to the subjects of `from` that this stream stores. No service reads the consumer
- * yet.
- */
-export function readNewConsumer(canvas: Canvas, from: SubjectsBox, store: Store): Outcome {
-  const subjects = from.subjects.filter((subject) => boxesOf(canvas).storedIn(store).has(subject));
-  const filters = joined([], filtersFor(canvas, store, subjects, from.is === 'domain'));
-  const consumer = withFilters(newConsumer(canvas.design, store.name, 'consumer'), filters);
-  const effect = `add a consumer of ${namesOf(subjects.map(({ name }) => name))} to ${store.label}`;
-  return (
-    checkFilters(canvas.design, consumer) ??
-    only(canvas, `Add a consumer to ${store.label}`, effect, () => ({
-      design: withConsumer(canvas.design, consumer),
-      element: `consumer ${consumerPath(consumer)}`,
-    }))
-  );
-}
-
 /** Returns the outcome of drawing a line from a consumer to a service, which becomes the consumer's reader. */
 export function readConsumer(
   canvas: Canvas,
   { store, consumer, name }: ConsumerBox,
   service: string,
   isNew: boolean,
-): Outcome {
+): OffersOrRefusal {
   if (consumer.service?.name === service) return refuse(`${service} reads it already.`);
   if (consumer.service)
     return refuse(
@@ -290,7 +193,12 @@ export function readConsumer(
  * Returns consumer filters for these subjects, using the names under which the stream stores them. If `mayBeWide` is
  * true and one wildcard covers the subjects without matching any other planned subject, returns only that wildcard.
  */
-function filtersFor(canvas: Canvas, store: Store | null, subjects: readonly Subject[], mayBeWide: boolean): string[] {
+export function filtersFor(
+  canvas: Canvas,
+  store: Store | null,
+  subjects: readonly Subject[],
+  mayBeWide: boolean,
+): string[] {
   const boxes = boxesOf(canvas);
   const nameOf = (subject: Subject): string => (store && boxes.storedIn(store).get(subject)) ?? subject.name;
   const wide =
@@ -306,7 +214,7 @@ function filtersFor(canvas: Canvas, store: Store | null, subjects: readonly Subj
  * Makes the service the reader of the consumers. Also adds it to the `subscribers` of the subjects, so that the table
  * of subjects shows it.
  */
-function reading(
+export function reading(
   design: Design,
   subjects: readonly Subject[],
   consumers: readonly PlannedConsumer[],

@@ -2,12 +2,12 @@ import type { Design, PlannedStream } from '../document.ts';
 import { joined, streamNameFor } from '../lint/fixes.ts';
 import { checkStreamSubjects } from '../lint/stream-rules.ts';
 import { originsOf } from '../system/routes.ts';
-import type { Store, Subject } from '../system/system.ts';
-import { checkStream, chosenSubjects, isPushConsumerOf, withStream } from './assets.ts';
-import { boxesOf, type SubjectsBox } from './boxes.ts';
-import { namesOf, offer, refuse, serverRefuses, withSubjects, type Refused } from './make-offer.ts';
+import type { Subject } from '../system/system.ts';
+import { checkStream, chosenSubjects, isPushConsumerOf } from './assets.ts';
+import { boxesOf } from './boxes.ts';
+import { refuse, serverRefuses, withSubjects, type Refused } from './make-offer.ts';
 import { newStream } from './new-items.ts';
-import type { Canvas, Offer, Outcome } from './offer.ts';
+import type { Canvas } from './offer.ts';
 import { streamPatternsOf, wildcardsOver } from './patterns.ts';
 
 /** One way to extend a stream's subjects so that it stores some planned subjects. */
@@ -17,31 +17,6 @@ export interface Storing {
   patterns: readonly string[];
   /** The planned subjects that the stream newly stores with these patterns. */
   subjects: readonly Subject[];
-}
-
-/**
- * Returns the outcome of drawing a line from a subject or domain to a stream, which then stores the subjects. If
- * `store` is `null`, a new stream is created.
- */
-export function storeSubjects(canvas: Canvas, from: SubjectsBox, store: Store | null): Outcome {
-  const stream = store?.config ?? streamFor(canvas, from.subjects);
-  const ways = storings(canvas, from.subjects, stream);
-  if ('refusal' in ways) return ways;
-  const offers = ways.map(({ stream: next, patterns, subjects }) =>
-    offer(
-      canvas,
-      `Store ${namesOf(patterns)}`,
-      `store ${namesOf(subjects.map(({ name }) => name))} in ${store ? '' : 'a new stream '}${stream.name}, as ${namesOf(patterns)}`,
-      () => {
-        const declared = withCritical(
-          canvas.design,
-          subjects.filter((subject) => from.subjects.includes(subject)),
-        );
-        return { design: withStream(declared, next), element: store ? null : `stream ${stream.name}` };
-      },
-    ),
-  );
-  return { offers: offers as [Offer, ...Offer[]] };
 }
 
 /** Creates a stream that is named after the domain of the subjects. It has no subjects yet. */

@@ -48,7 +48,7 @@ function ifMaybeGivenUp(context: ConsumerCase): Pick<Cause, 'cause' | 'effect'> 
 
 /* The rules in this file find problems caused by missing acks. */
 
-/** Fewer deliveries or naks than this show no habit. */
+/** Fewer deliveries or naks than this show no pattern. */
 const FEW = 10;
 
 const AFTER_LAST_DELIVERY =

@@ -21,7 +21,7 @@ export async function remoteServers(config: string): Promise<Servers & AsyncDisp
     port: server.clientPort,
     ask: async (question) =>
       judgeCase(
-        DiagnosisCase.parse(await served['doctor.case'].handler({ watchMs: 700, ...question }, { actor: 'cli' })),
+        DiagnosisCase.parse(await served['diagnosis.case'].handler({ watchMs: 700, ...question }, { actor: 'cli' })),
       ),
     [Symbol.asyncDispose]: async () => {
       await target.close();

@@ -25,7 +25,7 @@ export interface Servers {
   ask(question: Question): Promise<Verdict>;
 }
 
-export type Question = Parameters<Served<typeof diagnosis>['doctor.case']['handler']>[0];
+export type Question = Parameters<Served<typeof diagnosis>['diagnosis.case']['handler']>[0];
 
 /**
  * One test case of the diagnosis: its setup, and the expected finding. By default it has a stream of its own with ten

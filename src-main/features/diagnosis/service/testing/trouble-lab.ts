@@ -44,7 +44,7 @@ export function troubleLab({ callLog = true } = {}) {
   /** Asks again if the chunks of an object store were not counted: on a busy machine, that takes too many requests. */
   async function whyStream(stream: string): Promise<Verdict> {
     const ask = async () => {
-      const verdict = await lab.core.call('doctor.thing', { kind: 'stream', stream, watchMs: 300 });
+      const verdict = await lab.core.call('diagnosis.asset', { kind: 'stream', stream, watchMs: 300 });
       const chunks = verdict.checks.find(({ code }) => code === 'bucket.missing-chunks');
       return chunks?.result === 'not-checked' ? null : verdict;
     };
@@ -52,7 +52,7 @@ export function troubleLab({ callLog = true } = {}) {
   }
 
   const whyConsumer = (stream: string, consumer = 'w') =>
-    lab.core.call('doctor.consumer', { stream, consumer, watchMs: 300 });
+    lab.core.call('diagnosis.consumer', { stream, consumer, watchMs: 300 });
 
   return { lab, make, whyStream, whyConsumer };
 }

@@ -8,7 +8,7 @@ import { ackAll, troubleLab } from '../testing/trouble-lab.ts';
 /* Follows ways out that have no command, with the official client. */
 const { lab, make, whyStream, whyConsumer } = troubleLab();
 
-const whyPublish = (subject: string) => lab.core.call('doctor.publish', { subject, size: 1 });
+const whyPublish = (subject: string) => lab.core.call('diagnosis.publish', { subject, size: 1 });
 const stored = async (stream: string) => (await lab.manager.streams.info(stream)).state.messages;
 const addStream = (name: string, config: Partial<StreamConfig>) => lab.manager.streams.add({ name, ...config });
 const addConsumer = (stream: string, name: string, config: Partial<ConsumerConfig> = {}) =>

@@ -59,8 +59,8 @@ async function diagnose(
         { timeout: 20_000 },
       );
     const answers = await Promise.all([
-      ask(() => lab.core.call('doctor.thing', { kind: 'stream', stream: name, watchMs: 3_000 })),
-      ask(() => lab.core.call('doctor.consumer', { stream: name, consumer: 'w', watchMs: 3_000 })),
+      ask(() => lab.core.call('diagnosis.asset', { kind: 'stream', stream: name, watchMs: 3_000 })),
+      ask(() => lab.core.call('diagnosis.consumer', { stream: name, consumer: 'w', watchMs: 3_000 })),
     ]);
     return { answers, ...books() };
   } finally {

@@ -292,7 +292,7 @@ test.concurrent.each([
   const pull = () => lab.connection.publish(`$JS.API.CONSUMER.MSG.NEXT.${name}.w`, JSON.stringify(request), { reply });
   using _pulling = setInterval(pull, 200);
 
-  expect(warnings(await lab.core.call('doctor.consumer', { stream: name, consumer: 'w' }))).toEqual(codes);
+  expect(warnings(await lab.core.call('diagnosis.consumer', { stream: name, consumer: 'w' }))).toEqual(codes);
 });
 
 test.concurrent('an edit is among the recent changes at once', async () => {
@@ -367,7 +367,7 @@ test.concurrent('a diagnosis does not take the probe of another one for a client
   const consumer = await make('PROBED', {}, { max_ack_pending: 1 }, 2);
   await consumer.next();
 
-  const watching = lab.core.call('doctor.consumer', { stream: 'PROBED', consumer: 'w', watchMs: 4_000 });
+  const watching = lab.core.call('diagnosis.consumer', { stream: 'PROBED', consumer: 'w', watchMs: 4_000 });
   const other = await whyConsumer('PROBED');
 
   expect(warnings(await watching)).toEqual(warnings(other));

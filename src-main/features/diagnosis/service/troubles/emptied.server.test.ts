@@ -21,8 +21,8 @@ test('a memory stream that a restart has emptied says so, also after new message
   await lab.waitForLab('the lab is ready', ({ phase }) => phase === 'ready');
   const answersOn = async (stream: string) => {
     const verdicts = await Promise.all([
-      lab.call('doctor.thing', { kind: 'stream', stream, watchMs: 300 }),
-      lab.call('doctor.consumer', { stream, consumer: 'w', watchMs: 300 }),
+      lab.call('diagnosis.asset', { kind: 'stream', stream, watchMs: 300 }),
+      lab.call('diagnosis.consumer', { stream, consumer: 'w', watchMs: 300 }),
     ]);
     return verdicts.map(({ findings, checks }) => ({
       isLost: findings.some(({ code }) => code === 'stream.memory-lost'),
@@ -46,7 +46,7 @@ test.each(['kills', 'a fault'])('a replicated memory stream is lost only if %s h
   const isLost = async () => {
     await lab.waitForLab('all nodes are ready', (now) => now.nodes.every(({ state }) => state.at === 'ready'));
     await until('MEM stores', () => js.publish('MEM', 'new'), { withinMs: 40_000 });
-    const { findings } = await lab.call('doctor.thing', { kind: 'stream', stream: 'MEM', watchMs: 300 });
+    const { findings } = await lab.call('diagnosis.asset', { kind: 'stream', stream: 'MEM', watchMs: 300 });
     return findings.some(({ code }) => code === 'stream.memory-lost');
   };
 
@@ -78,7 +78,7 @@ test('a replicated consumer in memory is said to begin again after a restart of 
   const info = await until('it answers', () => manager.consumers.info('FILE', 'w'), { withinMs: 60_000 });
   expect(info.ack_floor.stream_seq).toBe(0);
   await until('the answer names the restart', async () => {
-    const { findings } = await lab.call('doctor.consumer', { stream: 'FILE', consumer: 'w', watchMs: 300 });
+    const { findings } = await lab.call('diagnosis.consumer', { stream: 'FILE', consumer: 'w', watchMs: 300 });
     return findings.some(({ code }) => code === 'consumer.started-over');
   });
 });

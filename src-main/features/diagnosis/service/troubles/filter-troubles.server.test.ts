@@ -98,7 +98,7 @@ test.concurrent('jobs that a widened filter has skipped do not count as gone, an
   await lab.manager.consumers.update('PAST', 'w', { filter_subject: 'PAST.*' });
 
   const [{ ends }, verdict] = await Promise.all([
-    lab.core.call('doctor.message', { stream: 'PAST', seq: 1 }),
+    lab.core.call('diagnosis.message', { stream: 'PAST', seq: 1 }),
     whyStream('PAST'),
   ]);
 

@@ -59,7 +59,7 @@ test('different messages with one id are not taken for a retry', async () => {
 test('allowing rollups says what they delete', async () => {
   await make('ROLLED', {}, {}, 3);
 
-  const verdict = await lab.core.call('doctor.publish', {
+  const verdict = await lab.core.call('diagnosis.publish', {
     subject: 'ROLLED.a',
     size: 1,
     headers: [['Nats-Rollup', 'all']],
@@ -111,7 +111,7 @@ test('no command raises ack_wait beyond max_age', async () => {
 test('keeping more for each subject names a max_msgs that it leaves as it is', async () => {
   await make('LAST', { max_msgs: 10, max_msgs_per_subject: 1 }, {}, 1);
 
-  const verdict = await lab.core.call('doctor.publish', { subject: 'LAST.a', size: 1 });
+  const verdict = await lab.core.call('diagnosis.publish', { subject: 'LAST.a', size: 1 });
 
   expect(remedies(verdict)).toContain('can reach max_msgs, where it deletes its oldest messages, of any subject');
 });
@@ -216,7 +216,7 @@ test('an object store names a limit that is below the usual chunk', async () => 
 test('allowing TTLs says that stored messages can have one', async () => {
   await make('TIMELESS', {}, {}, 0);
 
-  const verdict = await lab.core.call('doctor.publish', {
+  const verdict = await lab.core.call('diagnosis.publish', {
     subject: 'TIMELESS.a',
     size: 1,
     headers: [['Nats-TTL', '1h']],
@@ -229,7 +229,7 @@ test('an undo names what does not come back as it was, and is not offered if it 
   await make('FEEDER', {}, {}, 0);
   await make('UNDONE', { max_age: 3_600e9, sources: [{ name: 'FEEDER' }] }, {}, 2);
   await lab.core.call('stream.remove', { name: 'UNDONE', confirm: 'UNDONE' });
-  const ask = () => lab.core.call('doctor.publish', { subject: 'UNDONE.b', size: 1 });
+  const ask = () => lab.core.call('diagnosis.publish', { subject: 'UNDONE.b', size: 1 });
 
   const free = await ask();
   await lab.manager.streams.add({ name: 'SUCCESSOR', subjects: ['UNDONE.a'] });
@@ -302,7 +302,7 @@ test.for(['old', 'new'] as const)(
     await make(discard, { discard, max_msgs: 2, max_msgs_per_subject: 1 }, {}, 1);
     await lab.js.publish(`${discard}.b`);
 
-    const [command = ''] = commands(await lab.core.call('doctor.publish', { subject: `${discard}.b`, size: 1 }));
+    const [command = ''] = commands(await lab.core.call('diagnosis.publish', { subject: `${discard}.b`, size: 1 }));
     const changes = Array.from(command.matchAll(/(\w+)=(\d+)/g), ([, field, value]) => [field, Number(value)]);
     await lab.manager.streams.update(discard, Object.fromEntries(changes));
     await lab.js.publish(`${discard}.b`);

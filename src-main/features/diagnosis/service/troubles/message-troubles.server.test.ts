@@ -11,7 +11,7 @@ test('a schedule that a later message has ended is not said to fire', async () =
   schedule.set('Nats-Schedule', `@at ${new Date(Date.now() + 3_600_000).toISOString()}`);
   schedule.set('Nats-Schedule-Target', 'ENDED.to');
   const ends = async () =>
-    (await lab.core.call('doctor.message', { stream: 'ENDED', seq: 1 })).ends.map(({ by }) => by);
+    (await lab.core.call('diagnosis.message', { stream: 'ENDED', seq: 1 })).ends.map(({ by }) => by);
 
   await lab.connection.request('ENDED.at', '', { headers: schedule, timeout: 5_000 });
   expect(await ends()).toContain('schedule');
@@ -22,7 +22,7 @@ test('a schedule that a later message has ended is not said to fire', async () =
 test('an id that only the server knows does not hide that nobody wants a message', async () => {
   await make('UNWANTED', { retention: 'interest' }, { filter_subject: 'UNWANTED.b' }, 1);
 
-  const verdict = await lab.core.call('doctor.publish', {
+  const verdict = await lab.core.call('diagnosis.publish', {
     subject: 'UNWANTED.a',
     size: 1,
     headers: [['Nats-Msg-Id', 'new']],
@@ -34,7 +34,7 @@ test('an id that only the server knows does not hide that nobody wants a message
 
 test('a publish to a work queue says that no consumer takes its subject', async () => {
   await make('UNTAKEN', { retention: 'workqueue' }, { filter_subject: 'UNTAKEN.b' }, 0);
-  const ask = async (subject: string) => said(await lab.core.call('doctor.publish', { subject, size: 1 }));
+  const ask = async (subject: string) => said(await lab.core.call('diagnosis.publish', { subject, size: 1 }));
 
   expect(await ask('UNTAKEN.a')).toContain('none of its consumers takes UNTAKEN.a');
   expect(await ask('UNTAKEN.b')).not.toContain('none of its consumers');
@@ -46,7 +46,7 @@ test('the answer about a job that is gone names a term', async () => {
   (await worker.next())?.term('bad order');
   await until('the advisory has come', async () => said(await whyStream('TERMED')).includes('bad order'));
 
-  await expect(lab.core.call('doctor.message', { stream: 'TERMED', seq: 1 })).rejects.toMatchObject({
+  await expect(lab.core.call('diagnosis.message', { stream: 'TERMED', seq: 1 })).rejects.toMatchObject({
     help: expect.stringContaining('bad order'),
   });
 });
@@ -80,7 +80,7 @@ test('the acks show repetitions that a filter and a limit hide in the counters',
     for (const token of 'baa') lab.connection.publish(`HIDDEN.${token}`);
   }, 300);
 
-  const ask = () => lab.core.call('doctor.consumer', { stream: 'HIDDEN', consumer: 'w', watchMs: 2_000 });
+  const ask = () => lab.core.call('diagnosis.consumer', { stream: 'HIDDEN', consumer: 'w', watchMs: 2_000 });
   const isShown = async () => warnings(await ask()).includes('consumer.repeats');
   await until('they are shown', isShown).finally(() => clearInterval(publisher));
 

@@ -57,7 +57,7 @@ test.concurrent('the finding of an audit is not repeated in the diagnosis, and h
       ),
     { withinMs: 40_000 },
   );
-  const verdict = await lab.core.call('doctor.thing', {
+  const verdict = await lab.core.call('diagnosis.asset', {
     kind: 'consumer',
     stream: 'HELD',
     consumer: 'w',
@@ -79,7 +79,7 @@ test.concurrent('the keys of a bucket are counted again if it changes while Jetl
   });
   await lab.connection.flush();
 
-  const asking = lab.core.call('doctor.thing', { kind: 'stream', stream: 'changing', watchMs: 3_000 });
+  const asking = lab.core.call('diagnosis.asset', { kind: 'stream', stream: 'changing', watchMs: 3_000 });
   await counted.closed;
   await kv.put('b', '2');
   const verdict = await asking;

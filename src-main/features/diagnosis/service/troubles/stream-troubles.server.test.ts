@@ -58,7 +58,7 @@ test('a stream on *.* is told that it stores inboxes, and is not offered acks th
     await jetstreamManager(await own.connect(['n1']))
   ).streams.add({ name: 'STAR', subjects: ['*.*'], no_ack: true });
 
-  const verdict = await own.call('doctor.thing', { kind: 'stream', stream: 'STAR', watchMs: 300 });
+  const verdict = await own.call('diagnosis.asset', { kind: 'stream', stream: 'STAR', watchMs: 300 });
 
   expect(warnings(verdict)).toEqual(['stream.captures-inboxes']);
   expect(said(verdict)).toContain('sends no acks');
@@ -95,7 +95,7 @@ test('a stream names the limit of its account, against which each replica counts
   // Repeat the diagnosis until the server that answers knows the account's storage usage. Servers exchange that figure
   // with a delay.
   const full = await until('the diagnosis sees the usage', async () => {
-    const { findings } = await limited.call('doctor.thing', { kind: 'stream', stream: 'BIG', watchMs: 300 });
+    const { findings } = await limited.call('diagnosis.asset', { kind: 'stream', stream: 'BIG', watchMs: 300 });
     return findings.find(({ code }) => code === 'stream.account-full');
   });
 
@@ -111,7 +111,7 @@ test('max_bytes is raised only as far as the account can reserve', async () => {
   await manager.streams.add({ name: 'OTHER', max_bytes: 10_000, num_replicas: 3 });
   await manager.streams.add({ name: 'SMALL', subjects: ['small'], max_bytes: 25_000, discard: 'new' });
   await jetstream(connection).publish('small', new Uint8Array(20_000));
-  const ask = (size: number) => limited.call('doctor.publish', { subject: 'small', size });
+  const ask = (size: number) => limited.call('diagnosis.publish', { subject: 'small', size });
 
   expect(commands(await ask(10_000))).toContain('jetlab stream edit SMALL max_bytes=40000');
   await expect(manager.streams.update('SMALL', { max_bytes: 40_001 })).rejects.toThrow('insufficient');
@@ -132,7 +132,7 @@ test('a stream with room for a small message is not said to refuse each one', as
   await make('TIGHT', { discard: 'new', max_bytes: 1_000 }, {}, 0);
   await lab.js.publish('TIGHT.a', 'x'.repeat(700));
 
-  const { outcome, findings } = await lab.core.call('doctor.publish', { subject: 'TIGHT.a', size: null });
+  const { outcome, findings } = await lab.core.call('diagnosis.publish', { subject: 'TIGHT.a', size: null });
 
   expect(outcome).toMatchObject({ at: 'refused', unless: [expect.stringContaining('smaller')] });
   expect(findings[0]?.effect).toContain('A publish that needs more than the 263 B that are left is refused (10077).');
@@ -217,7 +217,7 @@ test('a node that is cut off is not called down, and nobody is told to start it'
     until(
       `the answer about the ${asset.kind} names a fault`,
       async () => {
-        const offered = commands(await own.call('doctor.thing', { ...asset, watchMs: 300 }));
+        const offered = commands(await own.call('diagnosis.asset', { ...asset, watchMs: 300 }));
         return offered.join().includes('fault clear') && offered.join();
       },
       { withinMs: 40_000 },
@@ -225,7 +225,7 @@ test('a node that is cut off is not called down, and nobody is told to start it'
 
   expect(await about({ kind: 'stream', stream: 'SPLIT' })).not.toContain('start');
   expect(await about({ kind: 'node', node: 'n3' })).not.toContain('start');
-  const { facts } = await own.call('doctor.thing', { kind: 'node', node: 'n1' });
+  const { facts } = await own.call('diagnosis.asset', { kind: 'node', node: 'n1' });
   expect(facts[0]?.value).toContain(title);
 });
 
@@ -236,7 +236,7 @@ test('the way out for a memory stream on a node that is cut off or paused keeps 
     until(
       `the way out is ${part}`,
       async () => {
-        const verdict = await own.call('doctor.thing', { kind: 'stream', stream: 'MEM', watchMs: 300 });
+        const verdict = await own.call('diagnosis.asset', { kind: 'stream', stream: 'MEM', watchMs: 300 });
         return String(commands(verdict)[0]) === `jetlab ${part}` && JSON.stringify(verdict.findings);
       },
       { withinMs: 40_000 },
@@ -277,9 +277,9 @@ test('a waiting schedule is named for its stream, its message and the consumer o
     label: 'Schedules',
     value: 'LATER.plan (@every 1h, to LATER.due)',
   });
-  expect((await lab.core.call('doctor.message', { stream: 'LATER', seq: 1 })).keeps[0]).toContain('@every 1h');
+  expect((await lab.core.call('diagnosis.message', { stream: 'LATER', seq: 1 })).keeps[0]).toContain('@every 1h');
   const second = Object.entries({ 'Nats-Schedule': '@every 2h', 'Nats-Schedule-Target': 'LATER.due' });
-  expect(said(await lab.core.call('doctor.publish', { subject: 'LATER.plan', size: 1, headers: second }))).toContain(
+  expect(said(await lab.core.call('diagnosis.publish', { subject: 'LATER.plan', size: 1, headers: second }))).toContain(
     'this one replaces it',
   );
 });
@@ -295,7 +295,7 @@ test('the marker of a deleted key is named as one, and a value is not', async ()
   const bucket = await new Kvm(lab.js).create('marked', { history: 2, placement: on('n1') });
   await bucket.put('key', 'x');
   await bucket.delete('key');
-  const kind = async (seq: number) => (await lab.core.call('doctor.message', { stream: 'KV_marked', seq })).keeps[0];
+  const kind = async (seq: number) => (await lab.core.call('diagnosis.message', { stream: 'KV_marked', seq })).keeps[0];
 
   expect(await kind(1)).not.toContain('marker');
   expect(await kind(2)).toBe('It is a delete marker (KV-Operation: DEL).');
@@ -317,7 +317,7 @@ test('a schedule is said to delete the plain messages on its subject, and does',
   await make('ROLLS', { allow_msg_schedules: true }, {}, 3);
   const schedule = Object.entries({ 'Nats-Schedule': '@every 1h', 'Nats-Schedule-Target': 'ROLLS.due' });
 
-  const verdict = await lab.core.call('doctor.publish', { subject: 'ROLLS.a', size: 1, headers: schedule });
+  const verdict = await lab.core.call('diagnosis.publish', { subject: 'ROLLS.a', size: 1, headers: schedule });
   await lab.js.publish('ROLLS.a', 'x', { schedule: { specification: '@every 1h', target: 'ROLLS.due' } });
 
   expect(verdict.outcome).toMatchObject({ deletes: 'Nats-Schedule' });
@@ -347,7 +347,7 @@ test('a rollup that no consumer wants is said to delete the other messages, and 
   const rollup = headers();
   rollup.set('Nats-Rollup', 'all');
 
-  const verdict = await lab.core.call('doctor.publish', {
+  const verdict = await lab.core.call('diagnosis.publish', {
     subject: 'UNWANTED.b',
     size: 1,
     headers: [['Nats-Rollup', 'all']],

@@ -57,7 +57,11 @@ test('given-up messages outlast an edit of their consumer, but not the consumer'
 test('a way out that cannot be undone says so', async () => {
   await make('TTL', {}, {}, 0);
 
-  const verdict = await lab.core.call('doctor.publish', { subject: 'TTL.a', size: 1, headers: [['Nats-TTL', '1h']] });
+  const verdict = await lab.core.call('diagnosis.publish', {
+    subject: 'TTL.a',
+    size: 1,
+    headers: [['Nats-TTL', '1h']],
+  });
 
   expect(verdict.findings[0]?.ways[0]?.text).toContain('Nobody can turn allow_msg_ttl off again');
 });
@@ -128,8 +132,8 @@ test('nothing is promised while a fault cuts nodes off, also in a saved case', a
   const link = { from: { by: 'node', node: 'n2' }, to: { by: 'node', node: 'n3' } } as const;
   await lab.core.call('fault.inject', { recipe: { kind: 'link.cut', link } });
 
-  const saved = await lab.core.call('doctor.case', { stream: 'CUT', consumer: 'w', watchMs: 300 });
+  const saved = await lab.core.call('diagnosis.case', { stream: 'CUT', consumer: 'w', watchMs: 300 });
   expect((await whyConsumer('CUT')).next?.gets).toBe('unknown');
   expect(judgeCase(saved).next?.gets).toBe('unknown');
-  expect(said(await lab.core.call('doctor.publish', publish))).not.toContain('CUT stores it');
+  expect(said(await lab.core.call('diagnosis.publish', publish))).not.toContain('CUT stores it');
 });

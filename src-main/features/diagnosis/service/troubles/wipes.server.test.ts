@@ -80,7 +80,7 @@ test('a damaged file is named, and so is the message that its server counts but 
     expect(ruledOut(verdict).join()).not.toContain('for each of its sequences');
     expect(factsOf(verdict)).toContain('FLIP on n3: a byte changed');
   }
-  await expect(lab.core.call('doctor.message', { stream: 'FLIP', seq })).rejects.toMatchObject({
+  await expect(lab.core.call('diagnosis.message', { stream: 'FLIP', seq })).rejects.toMatchObject({
     help: expect.stringContaining('counts it as stored'),
   });
 });

@@ -13,7 +13,7 @@ test('a stream whose folder is gone has the error of its server in every answer'
   for (let count = 0; count < 10; count += 1) lab.connection.publish('LOST.a', new Uint8Array(20_000));
 
   await until('the error is logged', async () => warnings(await whyStream('LOST')).includes('stream.write-failed'));
-  const publish = await lab.core.call('doctor.publish', { subject: 'LOST.a', size: 20_000 });
+  const publish = await lab.core.call('diagnosis.publish', { subject: 'LOST.a', size: 20_000 });
 
   expect(warnings(await whyConsumer('LOST'))).toContain('stream.write-failed');
   expect(publish.outcome).toMatchObject({ unless: ['its server still fails to write'] });

@@ -14,7 +14,7 @@ import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { Value } from './reading.ts';
 
 /** The result of a publish, a KV write or a stream creation that the learner or Jetlab has made. */
-export interface Outcome {
+export interface WriteResult {
   at: number;
   what:
     | { kind: 'publish'; subject: string }
@@ -119,7 +119,7 @@ export interface Facts {
   /** The messages that the user has received from consumers, oldest first. */
   deliveries: readonly ManualDelivery[];
   answers: readonly ManualAnswer[];
-  outcomes: readonly Outcome[];
+  outcomes: readonly WriteResult[];
   /**
    * The runs of the Publish form that sent a message many times. With Core NATS, a message that the server has received
    * counts as acked.

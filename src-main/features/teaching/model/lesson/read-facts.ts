@@ -4,7 +4,7 @@ import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import { isOfVersion } from '#broker/cluster/server/model/server-version.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
-import type { Facts, ManualAnswer, ManualDelivery, KeyFacts, ManyPublishes, Outcome } from './facts.ts';
+import type { Facts, ManualAnswer, ManualDelivery, KeyFacts, ManyPublishes, WriteResult } from './facts.ts';
 import { groupId, meantNode } from './names.ts';
 import type { Reading, ReadingName, Value } from './reading.ts';
 
@@ -319,15 +319,15 @@ function minOf(of: readonly number[]): number | null {
   return of.length === 0 ? null : Math.min(...of);
 }
 
-function sinceStep({ outcomes, stepAt }: Facts): Outcome[] {
+function sinceStep({ outcomes, stepAt }: Facts): WriteResult[] {
   return outcomes.filter(({ at }) => at >= stepAt);
 }
 
-function publishes(subject: string, facts: Facts): Outcome[] {
+function publishes(subject: string, facts: Facts): WriteResult[] {
   return sinceStep(facts).filter(({ what }) => what.kind === 'publish' && subjectMatches(what.subject, subject));
 }
 
-function countOf(subject: string, facts: Facts, fits: (result: Outcome['result']) => boolean): number {
+function countOf(subject: string, facts: Facts, fits: (result: WriteResult['result']) => boolean): number {
   return publishes(subject, facts).filter(({ result }) => fits(result)).length;
 }
 

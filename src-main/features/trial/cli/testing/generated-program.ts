@@ -1,17 +1,17 @@
 /*
- * A program for the tests of `jetlab try`, built from parts. It logs its own work to the file BOOKS.
+ * A program for the tests of `jetlab try`, built from parts. It logs its own work to the file LOG.
  *
- *     node generated-program.ts PARTS BOOKS          runs it
- *     node generated-program.ts PARTS BOOKS check    is its --check
+ *     node generated-program.ts PARTS LOG          runs it
+ *     node generated-program.ts PARTS LOG check    is its --check
  */
 import { appendFileSync, readFileSync } from 'node:fs';
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream, type JetStreamClient, type JsMsg } from '@nats-io/jetstream';
 import { connect, headers } from '@nats-io/transport-node';
-import type { BookLine, Parts } from './parts.ts';
+import type { LogLine, Parts } from './parts.ts';
 
 const JOB_PIECES = 24;
-const [json = '', books = '', mode] = process.argv.slice(2);
+const [json = '', ownLog = '', mode] = process.argv.slice(2);
 const parts = JSON.parse(json) as Parts;
 const { name } = parts;
 const firstTries = new Map<string, number>();
@@ -38,7 +38,7 @@ async function run(): Promise<void> {
       while (left-- > 0) {
         const piece = crypto.randomUUID();
         await work(js, piece);
-        book('done', piece);
+        note('done', piece);
       }
     });
     return nc.drain();
@@ -86,7 +86,7 @@ async function readerOf(js: JetStreamClient): Promise<() => Promise<JsMsg>> {
 async function handle(js: JetStreamClient, message: JsMsg): Promise<void> {
   const { id } = message.json<{ id: string }>();
   const ack = () => {
-    book('done', id);
+    note('done', id);
     message.ack();
   };
   if (parts.order === 'skips-redeliveries' && message.redelivered) return ack();
@@ -100,9 +100,9 @@ async function handle(js: JetStreamClient, message: JsMsg): Promise<void> {
 /** Stores the result of a piece of work. Returns whether that is known to have succeeded. */
 async function work(js: JetStreamClient, piece: string): Promise<boolean> {
   await pause(parts.workMs);
-  book('tried', piece);
+  note('tried', piece);
   if (parts.results === 'table' || parts.results === 'unique-table') {
-    if (parts.results === 'table' || rowsOf(piece) === 0) book('row', piece);
+    if (parts.results === 'table' || rowsOf(piece) === 0) note('row', piece);
     return true;
   }
   if (!firstTries.has(piece)) firstTries.set(piece, firstTries.size);
@@ -139,10 +139,10 @@ async function persist<T>(attempt: () => Promise<T>): Promise<T> {
   }
 }
 
-function book(event: BookLine['event'], piece: string): void {
-  appendFileSync(books, `${JSON.stringify({ at: Date.now(), event, piece } satisfies BookLine)}\n`);
+function note(event: LogLine['event'], piece: string): void {
+  appendFileSync(ownLog, `${JSON.stringify({ at: Date.now(), event, piece } satisfies LogLine)}\n`);
 }
 
 function rowsOf(piece: string): number {
-  return readFileSync(books, 'utf8').split(`"event":"row","piece":"${piece}"`).length - 1;
+  return readFileSync(ownLog, 'utf8').split(`"event":"row","piece":"${piece}"`).length - 1;
 }

@@ -6,7 +6,7 @@ import { shellWord } from '#basics/text/shell-word.ts';
 import type { SituationId } from '#broker/observe/verdict/model/situations.ts';
 import type { CliLab } from '#cli/testing/run-cli.ts';
 import type { TrialReport } from '../../model/report.ts';
-import { isWorker, usesTable, type BookLine, type Parts } from './parts.ts';
+import { isWorker, usesTable, type LogLine, type Parts } from './parts.ts';
 import { tryProgram } from './programs.ts';
 
 const PROGRAM = join(import.meta.dirname, 'generated-program.ts');
@@ -26,18 +26,18 @@ export interface Comparison {
 
 /** Tries a generated program on streams of its own, and compares the report with the program's own log. */
 export async function tryGenerated(lab: CliLab, parts: Parts, situations: readonly SituationId[]): Promise<Comparison> {
-  const books = join(lab.workspace, `${parts.name}.books`);
-  writeFileSync(books, '');
-  const command = [process.execPath, PROGRAM, JSON.stringify(parts), books];
+  const ownLog = join(lab.workspace, `${parts.name}.log`);
+  writeFileSync(ownLog, '');
+  const command = [process.execPath, PROGRAM, JSON.stringify(parts), ownLog];
   const check = usesTable(parts) ? ['--check', [...command, 'check'].map(shellWord).join(' ')] : [];
   await withManager(lab, (manager) => makeStreams(manager, parts));
 
   const report = await tryProgram(lab, '--only', situations.join(), '--patience', '3s', ...check, '--', ...command);
 
-  const lines = readFileSync(books, 'utf8')
+  const lines = readFileSync(ownLog, 'utf8')
     .split('\n')
     .filter(Boolean)
-    .map((line) => JSON.parse(line) as BookLine);
+    .map((line) => JSON.parse(line) as LogLine);
   const rows = lines.flatMap(({ event, piece }) => (event === 'row' ? piece : []));
   const results = [...rows, ...(await withManager(lab, (manager) => takeResults(manager, parts)))];
   const end = Math.max(...report.situations.map(({ verdict }) => verdict?.to ?? 0));
@@ -49,14 +49,14 @@ export async function tryGenerated(lab: CliLab, parts: Parts, situations: readon
   const reported = { lost: sum('lost'), twice: sum('storedTwice') + sum('handledTwice') };
 
   const contradictions: string[] = [];
-  if (report.outcome === 'pass' && least.lost + least.twice > 0) contradictions.push('passed, and the books show harm');
-  if (report.outcome === 'fail' && most.lost + most.twice === 0) contradictions.push('failed, and the books show none');
+  if (report.outcome === 'pass' && least.lost + least.twice > 0) contradictions.push('passed, and its log shows harm');
+  if (report.outcome === 'fail' && most.lost + most.twice === 0) contradictions.push('failed, and its log shows none');
   const isWhole = report.situations.every(({ unknown }) => unknown.length === 0);
   // Allow the report to miss a few losses: a client drops publishes while its connection is cut, so no link sees them.
   const unseen = { lost: parts.onError === 'ignores' && !isWorker(parts) ? parts.concurrency : 0, twice: 0 };
   for (const harm of usesTable(parts) ? [] : (['lost', 'twice'] as const)) {
     if (reported[harm] > most[harm] || (isWhole && reported[harm] < least[harm] - unseen[harm]))
-      contradictions.push(`${harm}: ${reported[harm]} in the report, ${least[harm]} in the books`);
+      contradictions.push(`${harm}: ${reported[harm]} in the report, ${least[harm]} in its own log`);
   }
   const findings = report.situations.flatMap(({ id, mistakes, unknown }) =>
     [...mistakes.flatMap(({ kind, count, isAllowed }) => (isAllowed ? [] : `${count} ${kind}`)), ...unknown].map(
@@ -64,7 +64,7 @@ export async function tryGenerated(lab: CliLab, parts: Parts, situations: readon
     ),
   );
   const seconds = Math.round((report.endedAt - report.startedAt) / 1_000);
-  const story = `${Object.values(parts).join(' ')}: ${report.outcome} in ${seconds} s; books ${JSON.stringify(least)}; ${findings.join('; ')}`;
+  const story = `${Object.values(parts).join(' ')}: ${report.outcome} in ${seconds} s; log ${JSON.stringify(least)}; ${findings.join('; ')}`;
   return { outcome: report.outcome, contradictions, story };
 }
 
@@ -72,7 +72,7 @@ export async function tryGenerated(lab: CliLab, parts: Parts, situations: readon
  * Counts the finished pieces of work that have no result (`lost`) or several (`twice`). Ignores those begun after
  * `end`.
  */
-function harmsUntil(end: number, lines: readonly BookLine[], results: readonly string[]) {
+function harmsUntil(end: number, lines: readonly LogLine[], results: readonly string[]) {
   const copies = Map.groupBy(results, (piece) => piece);
   const counts = [...Map.groupBy(lines, ({ piece }) => piece)].flatMap(([piece, own]) => {
     const begunAt = (own.find(({ event }) => event === 'tried') ?? own[0])?.at ?? Infinity;

@@ -26,7 +26,7 @@ export interface Parts {
 }
 
 /** A line of the log in which a generated program records its own work. */
-export interface BookLine {
+export interface LogLine {
   at: number;
   /**
    * `tried`: the program began to store the result. `done`: it will not work on the piece again. `row`: it stored the

@@ -3,12 +3,18 @@ import type { Injection } from '#broker/cluster/fault/model/fault.ts';
 import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 import type { WatchedProgram } from '#broker/observe/program/model/program.ts';
-import { valueOf, type Lab } from '#cli/lab.ts';
-import type { Host } from '#features/contracts.ts';
+import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
 const POLL_MS = 25;
+
+/** The connection to the host that a trial works through. */
+export interface TrialLab {
+  host: Host;
+  /** The current value of a topic. */
+  read<K extends TopicName>(name: K, params: ParamsOf<K>): Promise<ValueOf<K>>;
+}
 
 /** A trial's view of the lab, kept up to date. While it is open, the links observe the programs' traffic. */
 export class LabView implements Disposable {
@@ -19,10 +25,10 @@ export class LabView implements Disposable {
   streams: StreamSummary[] = [];
   groups: RaftGroup[] = [];
   injections: Injection[] = [];
-  readonly #lab: Lab;
+  readonly #lab: TrialLab;
   readonly #stops: (() => void)[];
 
-  private constructor(lab: Lab, signal: AbortSignal, snapshot: LabSnapshot) {
+  private constructor(lab: TrialLab, signal: AbortSignal, snapshot: LabSnapshot) {
     const { host } = lab;
     this.#lab = lab;
     this.host = host;
@@ -38,10 +44,10 @@ export class LabView implements Disposable {
     ];
   }
 
-  static async open(lab: Lab, signal: AbortSignal): Promise<LabView> {
-    const view = new LabView(lab, signal, await valueOf(lab, 'lab.snapshot', null));
-    await valueOf(lab, 'program.ledger', null);
-    view.programs = await valueOf(lab, 'program.list', null);
+  static async open(lab: TrialLab, signal: AbortSignal): Promise<LabView> {
+    const view = new LabView(lab, signal, await lab.read('lab.snapshot', null));
+    await lab.read('program.ledger', null);
+    view.programs = await lab.read('program.list', null);
     return view;
   }
 
@@ -64,7 +70,7 @@ export class LabView implements Disposable {
 
   /** Reads the consumers of all streams once. */
   consumers(): Promise<ConsumerSummary[]> {
-    return valueOf(this.#lab, 'consumer.list', { stream: null });
+    return this.#lab.read('consumer.list', { stream: null });
   }
 
   /** Waits for a condition, and returns whether it became true in time. Rejects when the trial is stopped. */

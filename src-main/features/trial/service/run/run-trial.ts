@@ -1,21 +1,24 @@
 import { JetlabError } from '#basics/errors/errors.ts';
 import { SITUATIONS } from '#broker/observe/verdict/model/situations.ts';
-import type { Lab } from '#cli/lab.ts';
-import type { Progress } from '../../cli/progress.ts';
 import { provedBy } from '../../model/proved.ts';
-import { outcomeOf, resultOf, type TrialReport } from '../../model/report.ts';
+import { outcomeOf, resultOf, type SituationResult, type TrialReport } from '../../model/report.ts';
 import { Drive } from './drive.ts';
 import { payloadOf } from './feed-source.ts';
 import { getGoing } from './get-going.ts';
-import { LabView } from './lab-view.ts';
+import { LabView, type TrialLab } from './lab-view.ts';
 import type { TrialContext, TrialPlan } from './plan.ts';
 import { ProgramUnderTest, notTried } from './program-under-test.ts';
-import { Play } from './situation-run.ts';
+import { SituationRun } from './situation-run.ts';
 import { coreReadsOf, replicaNotes } from './steady.ts';
 import { UserCheck } from './user-check.ts';
 import { audit } from './verdicts.ts';
 
 const WHOLE_MS = 30_000;
+
+export interface Progress {
+  doing(text: string): void;
+  played(result: SituationResult): void;
+}
 
 /**
  * Runs a program through situations, one at a time. Leaves the lab without faults, and stops what it has started.
@@ -24,7 +27,7 @@ const WHOLE_MS = 30_000;
  * @throws JetlabError `program-not-tried`, `program-unknown`
  */
 export async function runTrial(
-  lab: Lab,
+  lab: TrialLab,
   plan: TrialPlan,
   options: { signal: AbortSignal; progress: Progress },
 ): Promise<TrialReport | null> {
@@ -48,7 +51,7 @@ export async function runTrial(
     context.startedAt = Date.now();
     // The `--drive` command starts at once, because a service may connect only when it is first called.
     context.drive = plan.drive && new Drive(view, plan.drive);
-    return await playAll(context, plan, options.progress);
+    return await runSituations(context, plan, options.progress);
   } catch (error) {
     if (!options.signal.aborted) throw error;
     if (options.signal.reason instanceof JetlabError) throw options.signal.reason;
@@ -67,7 +70,7 @@ async function requireWhole(view: LabView): Promise<void> {
   throw notTried('A node is down, or a stream lacks a replica.', '`jetlab status` and `jetlab groups` show which.');
 }
 
-async function playAll(context: TrialContext, plan: TrialPlan, progress: Progress): Promise<TrialReport> {
+async function runSituations(context: TrialContext, plan: TrialPlan, progress: Progress): Promise<TrialReport> {
   const { view, underTest, startedAt } = context;
   progress.doing('Waiting for the program');
   await underTest.begin();
@@ -77,38 +80,37 @@ async function playAll(context: TrialContext, plan: TrialPlan, progress: Progres
     programs: underTest.programs.map(({ name, language, version }) => ({ name, language, version })),
     isJob: underTest.isJob,
   });
-  const plays = plan.situations.map((id) => [id, new Play(id, context)] as const);
+  const runs = plan.situations.map((id) => [id, new SituationRun(id, context)] as const);
   let givenUp = idle === null ? null : 'The trial ended in steady.';
   let hasStopped = false;
-  for (const [id, play] of plays) {
+  for (const [id, run] of runs) {
     progress.doing(SITUATIONS[id].title);
-    if (id === 'steady' && idle !== null) play.leaveOpen(idle);
-    else if (id === 'steady') givenUp = await play.watch();
-    else if (givenUp !== null) play.skip(givenUp);
+    if (id === 'steady' && idle !== null) run.leaveOpen(idle);
+    else if (id === 'steady') givenUp = await run.watch();
+    else if (givenUp !== null) run.skip(givenUp);
     else if (
       hasStopped &&
       !underTest.isJob &&
       !((await underTest.restart()) && (await underTest.whyNotGoingOn()) === null)
     )
-      play.leaveOpen((givenUp = 'The program had stopped working.'));
-    else await play.run();
-    if (id === 'steady' && !plan.allowed.includes('lost'))
-      for (const text of coreReadsOf(context)) play.leaveOpen(text);
-    hasStopped = play.played.wentOn === false;
-    progress.played(resultOf(play.played, rules()));
+      run.leaveOpen((givenUp = 'The program had stopped working.'));
+    else await run.run();
+    if (id === 'steady' && !plan.allowed.includes('lost')) for (const text of coreReadsOf(context)) run.leaveOpen(text);
+    hasStopped = run.played.wentOn === false;
+    progress.played(resultOf(run.played, rules()));
   }
 
-  progress.doing('Holding the books against the streams');
+  progress.doing('Comparing the results with the streams');
   // Stop the test messages, unless a worker batches its inputs and needs more of them to finish its last batch. The
   // final check ignores these extra inputs.
   if (context.feed) context.feed.isPaused = !context.work.some((work) => work.combinesInputs);
-  const judged = plays.flatMap(([, play]) => (play.period === null ? [] : { play, period: play.period }));
+  const judged = runs.flatMap(([, run]) => (run.period === null ? [] : { run, period: run.period }));
   const verdicts = await audit(
     judged.map(({ period }) => period),
     context,
   );
-  for (const [i, verdict] of verdicts.entries()) if (verdict !== null) judged[i]?.play.revise(verdict);
-  const situations = plays.map(([, play]) => resultOf(play.played, rules()));
+  for (const [i, verdict] of verdicts.entries()) if (verdict !== null) judged[i]?.run.revise(verdict);
+  const situations = runs.map(([, run]) => resultOf(run.played, rules()));
   return {
     jetlab: 'trial',
     version: 1,
@@ -120,7 +122,7 @@ async function playAll(context: TrialContext, plan: TrialPlan, progress: Progres
     fed: [...(context.feed?.subjects ?? [])],
     ...provedBy(
       situations,
-      plays.flatMap(([id, play]) => (play.isUntried ? id : [])),
+      runs.flatMap(([id, run]) => (run.isUntried ? id : [])),
     ),
     notes: notesOf(context),
     situations,

@@ -41,7 +41,7 @@ const JOB_PACE_MS = 200;
  *
  *     inject the faults ──► wait ──► heal ──► does the program resume? ──► wait for retries ──► verdict ──► --check
  */
-export class Play {
+export class SituationRun {
   /** The time span over which this situation is judged; `null` if the situation was not played. */
   period: Period | null = null;
   /** Set if the situation applies to the program, but Jetlab cannot play it. */

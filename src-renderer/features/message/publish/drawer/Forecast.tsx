@@ -13,7 +13,7 @@ const QUIET_MS = 400;
  * the prediction arrives.
  */
 export function Forecast({ draft, meanwhile }: { draft: PublishDraft; meanwhile: string }) {
-  const { answer, isCurrent } = useAnswer('doctor.publish', firstMessageOf(draft), { quietMs: QUIET_MS });
+  const { answer, isCurrent } = useAnswer('diagnosis.publish', firstMessageOf(draft), { quietMs: QUIET_MS });
   const outcome = isCurrent ? answer?.outcome : undefined;
   const isStored = outcome?.at === 'stored' && outcome.goneFor === null;
   const mayDelete = answer?.checks.some(

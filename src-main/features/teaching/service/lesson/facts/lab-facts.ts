@@ -10,7 +10,7 @@ import type {
   ManualDelivery,
   KeyFacts,
   ManyPublishes,
-  Outcome,
+  WriteResult,
 } from '../../../model/lesson/facts.ts';
 import type { Value } from '../../../model/lesson/reading.ts';
 import { watchOther, type OtherTopics } from '../other-features.ts';
@@ -57,7 +57,7 @@ export class LabFacts {
   readonly #publishRuns = new Map<number, ManyPublishes>();
   readonly #samples: SampleFacts;
   readonly #design: DesignFacts;
-  #outcomes: Outcome[] = [];
+  #outcomes: WriteResult[] = [];
   #answers: ManualAnswer[] = [];
   #keys: KeyFacts[] = [];
   #isAsking = false;

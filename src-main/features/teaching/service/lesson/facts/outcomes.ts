@@ -1,10 +1,10 @@
 import type { PublishDraft } from '#features/message/model/publish-draft.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';
-import type { Outcome } from '../../../model/lesson/facts.ts';
+import type { WriteResult } from '../../../model/lesson/facts.ts';
 
 /** Extracts the outcome of a publish or a write from a host command's response. Returns `null` for other commands. */
-export function outcomeOf({ name, input, answer }: AnsweredCall, at: number): Outcome | null {
+export function outcomeOf({ name, input, answer }: AnsweredCall, at: number): WriteResult | null {
   switch (name) {
     case 'publish.send': {
       const { subject } = input as PublishDraft;
@@ -36,7 +36,7 @@ export function outcomeOf({ name, input, answer }: AnsweredCall, at: number): Ou
   }
 }
 
-function resultOf(result: PublishResult): Outcome['result'] {
+function resultOf(result: PublishResult): WriteResult['result'] {
   switch (result.at) {
     case 'acked':
       return { is: 'acked', sequence: result.ack.seq, isDuplicate: result.ack.duplicate, tookMs: result.tookMs };
