@@ -57,6 +57,6 @@ export default defineConfig({
     },
     { name: 'accessibility', testMatch: ACCESSIBILITY },
     { name: 'lectures', testMatch: LECTURES, timeout: 2_400_000 },
-    { name: 'pictures', testMatch: PICTURES },
+    { name: 'pictures', testMatch: [PICTURES, '**/tutorial.spec.ts'] },
   ],
 });

@@ -4,12 +4,15 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from '../../fixtures.ts';
 import { CanvasPage } from '../../pages/canvas-page.ts';
+import { savePicture } from '../../pages/save-picture.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 const TUTORIAL = readFileSync(join(ROOT, 'docs/tutorial.md'), 'utf8');
 
 const blocksOf = (language: string): string[] =>
   Array.from(TUTORIAL.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms')), ([, text = '']) => text);
+
+test.use({ colorScheme: 'dark' });
 
 test('the tutorial works as it is written', async ({ app, lab }) => {
   const { page } = app;
@@ -127,4 +130,5 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   const spans = page.getByRole('treegrid', { name: 'Spans' });
   await expect(spans).toContainText(new RegExp(`${leader} killed by you.*ORDERS had no leader.*billing delivery`));
   expect(labels).toEqual([]);
+  if (test.info().project.name === 'pictures') await savePicture(page, 'tutorial-trace');
 });

@@ -1,10 +1,9 @@
-import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, headers } from '@nats-io/transport-node';
-import type { Page } from '@playwright/test';
 import { expect, test } from '../../fixtures.ts';
 import { CanvasPage } from '../../pages/canvas-page.ts';
 import { VERDICT_TIMEOUT_MS } from '../../pages/lab-page.ts';
+import { savePicture } from '../../pages/save-picture.ts';
 import { startShop } from '../../pages/shop-programs.ts';
 
 // `npm run pictures` runs this file. Each test makes one picture of the README or the manual.
@@ -14,15 +13,10 @@ import { startShop } from '../../pages/shop-programs.ts';
 test.describe.configure({ mode: 'default' });
 test.use({ colorScheme: 'dark', firstPort: 4222 });
 
-async function save(page: Page, name: string): Promise<void> {
-  await page.mouse.move(0, 0);
-  await page.screenshot({ path: join(import.meta.dirname, `../../../resources/screenshots/${name}.png`) });
-}
-
 test('first-screen', async ({ app }) => {
   await app.ready();
   await expect(app.cluster.node('n1')).toContainText(/Uptime\s*[1-9]\d s/);
-  await save(app.page, 'first-screen');
+  await savePicture(app.page, 'first-screen');
 });
 
 test('messages', async ({ app, lab }) => {
@@ -48,7 +42,7 @@ test('messages', async ({ app, lab }) => {
   await page.goto(new URL('/streams/ORDERS/messages', page.url()).href);
   await page.getByRole('main').getByText('397', { exact: true }).click();
   await expect(page.getByRole('main')).toContainText('trace-397');
-  await save(page, 'messages');
+  await savePicture(page, 'messages');
 });
 
 test('trace', async ({ app, lab }) => {
@@ -73,7 +67,7 @@ test('trace', async ({ app, lab }) => {
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText('Reached mailer', hold);
   await page.getByRole('row', { name: /payments delivery 2/ }).click();
   await expect(page.getByRole('complementary', { name: 'Call' })).toContainText('traceparent');
-  await save(page, 'trace');
+  await savePicture(page, 'trace');
 });
 
 test('play', async ({ app }) => {
@@ -85,7 +79,7 @@ test('play', async ({ app }) => {
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await canvas.click(canvas.box('Service shipping'));
   await expect.poll(async () => (await canvas.figuresOf('shipping')).waiting, { timeout: 60_000 }).toBeGreaterThan(160);
-  await save(page, 'play');
+  await savePicture(page, 'play');
 });
 
 test('cluster-failover', async ({ app }) => {
@@ -98,7 +92,7 @@ test('cluster-failover', async ({ app }) => {
   await expect(page.getByRole('status', { name: 'Failover guide' })).toContainText('Publishers waited');
   await app.cluster.leaderOf('ORDERS').press('Enter');
   await expect(page.getByRole('main')).toContainText('new stream leader');
-  await save(page, 'cluster-failover');
+  await savePicture(page, 'cluster-failover');
 });
 
 test('faults', async ({ app }) => {
@@ -110,7 +104,7 @@ test('faults', async ({ app }) => {
   await app.command('isolate n3');
   await expect(app.cluster.node('n3')).toHaveAccessibleName(/isolated/);
   await expect(app.page.getByRole('list', { name: 'Faults on the link n1 to n2' })).toContainText('Proved');
-  await save(app.page, 'faults');
+  await savePicture(app.page, 'faults');
 });
 
 test('experiment-verdict', async ({ app }) => {
@@ -119,5 +113,5 @@ test('experiment-verdict', async ({ app }) => {
   await app.page.getByText('Kill the leader under load').first().click();
   await app.lab.runButton.click();
   await expect(app.lab.state).toContainText('Pass', { timeout: VERDICT_TIMEOUT_MS });
-  await save(app.page, 'experiment-verdict');
+  await savePicture(app.page, 'experiment-verdict');
 });

@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { reportFile } from '../reports.ts';
-import { SLOW } from '../suites.ts';
+import { ALL } from '../suites.ts';
 import { DURATIONS_FILE, durationsIn, readDurations } from './durations.ts';
 
 /* The script behind `npm run test:durations`. It takes the times of the last reports, and forgets deleted files. */
@@ -9,7 +9,7 @@ import { DURATIONS_FILE, durationsIn, readDurations } from './durations.ts';
 const root = join(import.meta.dirname, '../../..');
 const durations = readDurations();
 
-for (const suite of SLOW) {
+for (const suite of ALL) {
   const report = join(root, reportFile(suite));
   const measured = existsSync(report) ? durationsIn(suite, JSON.parse(readFileSync(report, 'utf8')), root) : {};
   const files = Object.entries({ ...durations[suite], ...measured })

@@ -1,5 +1,5 @@
 import { spawn } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import type { Call } from '#broker/observe/call/model/call.ts';
@@ -10,9 +10,9 @@ import { parseDesign } from '#features/design/model/text/parse.ts';
 import type { BalanceRow } from '../model/balance.ts';
 
 /** Five programs of a shop. They are kept outside the repository. */
-const SHOP = join(import.meta.dirname, '../../../../../shared/findings/inputs/daily-work/shop.mjs');
+const SHOP = join(import.meta.dirname, '../../program/cli/testing/shop.mjs');
 
-test.skipIf(!existsSync(SHOP))('programs become a design that plays as they run, and that holds them', async () => {
+test('programs become a design that plays as they run, and that holds them', async () => {
   await using lab = await CliLab.up();
   const file = join(lab.workspace, 'found.yaml');
   writeFileSync(file, 'version: 1\nname: found\n');

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
@@ -14,7 +14,7 @@ import type { HealthReport } from '#features/health/model/report.ts';
 import type { CallsAnswer } from './read-calls.ts';
 
 /** Programs with planted mistakes. They are kept outside the repository. */
-const INPUTS = join(import.meta.dirname, '../../../../../shared/findings/inputs/daily-work');
+const INPUTS = join(import.meta.dirname, 'testing');
 
 function run(file: string, lab: CliLab) {
   const code = readFileSync(join(INPUTS, file), 'utf8').replace('4222', String(lab.firstPort));
@@ -23,7 +23,7 @@ function run(file: string, lab: CliLab) {
   return { ended: once(child, 'exit'), [Symbol.dispose]: () => void child.kill() };
 }
 
-test.skipIf(!existsSync(INPUTS))('names the five mistakes of the store, also in the audit', async () => {
+test('names the five mistakes of the store, also in the audit', async () => {
   await using lab = await CliLab.up();
   expect(await lab.run('design', 'apply', join(INPUTS, 'store/design.yaml'))).toMatchObject({ code: 0 });
   expect(await lab.run('kv', 'add', 'state')).toMatchObject({ code: 0 });
@@ -50,7 +50,7 @@ test.skipIf(!existsSync(INPUTS))('names the five mistakes of the store, also in 
   expect(story).toMatch(/refused.* \(templates\.get: no responders\)/);
 });
 
-test.skipIf(!existsSync(INPUTS))('has nothing against the shop but its two naks, after it has ended', async () => {
+test('has nothing against the shop but its two naks, after it has ended', async () => {
   await using lab = await CliLab.up();
 
   using shop = run('shop.mjs', lab);

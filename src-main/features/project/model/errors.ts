@@ -2,8 +2,8 @@ import { defineErrors } from '#basics/errors/errors.ts';
 
 const catalogue = {
   'project-missing': (d: { folder: string }) => ({
-    message: `There is no jetlab.yaml in ${d.folder} or above it.`,
-    help: '`jetlab init` writes one.',
+    message: `There is no jetlab.yaml with the line "jetlab: project" in ${d.folder} or above it.`,
+    help: '`jetlab init` writes one. If you have an empty one or one without that line, add the line.',
   }),
   'project-exists': (d: { file: string }) => ({
     message: `${d.file} exists already.`,

@@ -44,6 +44,15 @@ export interface ParsedDesign {
 /** Maximum length of a text: about 500,000 subjects. */
 export const MAX_TEXT = 100_000_000;
 
+/** What a text gets when it is copied from a page or a chat. The parser would only name the effect. */
+const PASTED = [
+  [/^```/m, 'This line is a code fence of Markdown. Delete it, and the one at the end'],
+  [
+    /(?<=^[ \t-]*(?:[\w-]+:)?)\u00a0/m,
+    'This is a no-break space, which YAML does not take as a space. Type a normal one',
+  ],
+] as const;
+
 /**
  * Parses a design from YAML or JSON, and returns problems instead of throwing. Unknown fields and invalid values are
  * reported, and the design carries them along so that they can be written back.
@@ -61,6 +70,8 @@ export function parseDesign(text: string): ParsedDesign {
   if (text.trim() === '') return broken(0, 'The text is empty');
   const read = readYaml(text, { isTyped: true });
   if (read.problems.length > 0) {
+    const pasted = PASTED.find(([pattern]) => pattern.test(text));
+    if (pasted) return broken(text.search(pasted[0]), pasted[1]);
     const problems = read.problems.map((problem) => ({
       ...locateOffset(problem.offset),
       path: '',

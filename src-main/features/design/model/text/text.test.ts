@@ -259,3 +259,13 @@ subjects:
     );
   });
 });
+
+test.each([
+  [
+    'version: 1\nname:\u00a0shop\nsubjects: []\n',
+    { line: 2, column: 6, text: expect.stringContaining('no-break space') },
+  ],
+  ['```yaml\nversion: 1\nname: shop\n```\n', { line: 1, column: 1, text: expect.stringContaining('code fence') }],
+])('names the cause in a text that was copied from a page: %j', (text, problem) => {
+  expect(parseDesign(text).problems).toMatchObject([problem]);
+});

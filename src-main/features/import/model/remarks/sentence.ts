@@ -5,9 +5,14 @@ import type { Wording } from './wording.ts';
 
 const MAX_NAMED = 25;
 
-/** The entry of a reason in the catalogue. */
-export function wordingOf({ code }: Reason): Wording {
-  return CATALOGUE[code];
+/** Matches the name of a field that sets a limit, or lists streams, consumers or buckets. */
+const GRAVE_FIELD = /(?:\b|_)(?:max[_.A-Z-]|ttl\b)|[lL]imit|[qQ]uota|(?:[sS]tream|[cC]onsumer|[bB]ucket)s\b/;
+
+/** The entry of a reason in the catalogue. An unknown field is no minor matter if its name says that it is grave. */
+export function wordingOf({ code, about, places = [] }: Reason & Partial<Remark>): Wording {
+  const wording: Wording = CATALOGUE[code];
+  const names = [...places.map(({ name }) => name), about['key'], about['keys'], about['names'], about['field']];
+  return wording.gravity === 'ignored' && GRAVE_FIELD.test(names.join()) ? { ...wording, gravity: 'limit' } : wording;
 }
 
 /**

@@ -40,10 +40,36 @@ test('items that lack the same thing share a line', () => {
   expect(lines[1]).toMatch(/^Left out, line 2: a detail of stream A, stream B, stream C: replicas/);
 });
 
-const FILES = globSync(['samples/*-0*', 'findings/inputs/{code/{shell,markdown},designer}/*'], { cwd: SHARED });
+/** The files whose account has more than five lines. Sources have `.txt` added, so that no tool reformats them. */
+const tooLong = (paths: string[]): string[] =>
+  paths.filter(
+    (path) => linesOf(readFileSync(path, 'utf8'), basename(path).replace(/(?<=\.\w+)\.txt$/, '')).length > 5,
+  );
 
-test.runIf(FILES.length > 0)('the account of each public sample has five lines at most', () => {
-  const long = FILES.filter((path) => linesOf(readFileSync(join(SHARED, path), 'utf8'), basename(path)).length > 5);
+test('the account of each small input has five lines at most', () => {
+  const inputs = globSync(join(import.meta.dirname, '../testdata/*'));
 
-  expect(long).toEqual([]);
+  expect(inputs.length).toBeGreaterThan(20);
+  expect(tooLong(inputs)).toEqual([]);
+});
+
+const SAMPLES = globSync(join(SHARED, 'samples/*-0*'));
+
+test.runIf(SAMPLES.length > 0)('the account of each public sample has five lines at most', () => {
+  expect(tooLong(SAMPLES)).toEqual([]);
+});
+
+test.each([
+  [
+    'a.yaml',
+    'streams:\n  - { name: A, subject: a.b, max_bytes: 1000000, max_message_bytes: 4096 }',
+    'max_message_bytes',
+  ],
+  ['a.yaml', 'streams:\n  - { name: A, subjects: [a], messageLimit: 5 }', 'messageLimit'],
+  ['a.json', '{ "name": "A", "subjects": ["a"], "retention": "limits", "max_total_size": 5 }', 'max_total_size'],
+  ['a.json', '{ "streams": [{ "name": "A", "subjects": ["a"] }], "kvBuckets": [{ "id": 1 }] }', 'kvBuckets'],
+  ['a.sh', 'kafka-topics --create --topic a.b --config max.compaction.lag.ms=5', 'max.compaction.lag.ms'],
+  ['a.tf', 'resource "jetstream_stream" "A" {\n name = "A"\n subjects = ["a"]\n byte_quota = 5\n}', 'byte_quota'],
+])('a limit or an asset that is left out of %s is named at once: %s', (name, text, lost) => {
+  expect(linesOf(text, name).join('\n')).toContain(lost);
 });

@@ -7,10 +7,10 @@ import type { Gravity } from './wording.ts';
 
 /** With what came before them and the count of the rest after them, an account has five lines. */
 const MAX_LINES = 3;
-/** Missing streams and consumers are all named, up to this number of lines. */
+/** Missing streams, consumers and limits are all named, up to this number of lines. */
 const MAX_MISSING = 20;
 const MAX_NAMED = 4;
-const SHOWN = ['missing', 'left out', 'assumed'] as const;
+const SHOWN = ['missing', 'limit', 'left out', 'assumed'] as const;
 
 export interface ShortAccount {
   /** "4 streams, 4 consumers, 12 subjects". */
@@ -26,7 +26,8 @@ export interface ShortAccount {
 /** What a user needs to know of an import. */
 export function shortAccount(imported: Pick<ImportedDesign, 'design' | 'lines' | 'remarks'>): ShortAccount {
   const findings = findingsOf(imported);
-  const [missing = [], ...others] = SHOWN.map((shown) => groupsOf(findings.filter(({ gravity }) => gravity === shown)));
+  const groups = SHOWN.map((shown) => groupsOf(findings.filter(({ gravity }) => gravity === shown)));
+  const [missing, others] = [groups.slice(0, 2).flat(), groups.slice(2)];
   // One of each code first, so that many remarks of one kind do not hide another kind.
   const firsts = [...Map.groupBy(others.flat(), ([first]) => first?.code).values()].flatMap((same) => same.slice(0, 1));
   const all = [...new Set([...missing, ...firsts, ...others.flat()])].map(describeGroup);

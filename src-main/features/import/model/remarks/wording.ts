@@ -1,10 +1,12 @@
 /**
  * How much a remark matters, the gravest first, with the `kind` that `--json` gives it. The short account has the first
- * three. The others are behind `--explain`.
+ * four. The others are behind `--explain`.
  */
 export const GRAVITIES = {
   /** The design lacks a stream, a consumer or a bucket. */
   missing: 'left out',
+  /** The design lacks a limit. */
+  limit: 'left out',
   /** A guess that changes what the design does, if it is wrong. */
   assumed: 'assumed',
   /** The design lacks a subject, a role or a setting that it could have. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { gapsOf, read } from '../../testing/read-import.ts';
 
-const FOUND = globSync(join(import.meta.dirname, '../../../../../../../shared/findings/inputs/code/shell/*.sh'));
+const FOUND = globSync(join(import.meta.dirname, '../../testdata/[0-9]*.sh'));
 
 /** Prints its call as a script in which every argument is in single quotes. */
 const NATS = 'exec 9>&1\nnats() { printf nats; for w; do printf " %s" "${w@Q}"; done; echo; } >&9';
