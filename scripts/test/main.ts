@@ -1,7 +1,8 @@
 import { mkdirSync, rmSync } from 'node:fs';
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { packageBin } from '../console/package-bin.ts';
-import { runVisibly } from '../console/run.ts';
+import { runQuietly, runVisibly } from '../console/run.ts';
 import { explainFetchFailure, fetchChromium, fetchServerProgram } from '../fetch.ts';
 import { BuildFailed, ensureBuilt } from '../launch/built-app.ts';
 import { formatTally, readTally, reportFile } from './reports.ts';
@@ -12,8 +13,8 @@ import { SUITES, type SuiteName } from './suites.ts';
  * The script behind `npm test`. It downloads and builds what the suites need, and then runs every selected suite, even
  * after one has failed.
  *
- * The suites run one after the other. In parallel they take longer, and their clusters lose heartbeats on a machine
- * with few cores.
+ * The suites run one after the other, because their clusters would lose heartbeats on a machine with few cores. Only
+ * the unit tests, which have no cluster, use the time in which the server tests wait for elections.
  */
 
 const root = join(import.meta.dirname, '../..');
@@ -27,7 +28,12 @@ if (args[0] === '--help') {
   process.exitCode = 2;
 } else if (await prepare(runs.map(({ suite }) => suite))) {
   const lines: string[] = [];
-  for (const run of runs) lines.push(await runSuite(run));
+  const [first, second] = runs;
+  if (first?.suite === 'unit' && second?.suite === 'server') {
+    const visible = runSuite(second);
+    lines.push(await runBeside(first, visible), await visible);
+  }
+  for (const run of runs.slice(lines.length)) lines.push(await runSuite(run));
   console.log(`\n${lines.join('\n')}`);
 } else {
   process.exitCode = 1;
@@ -50,12 +56,29 @@ async function prepare(suites: readonly SuiteName[]): Promise<boolean> {
   }
 }
 
-/** Runs a suite and returns its line for the summary. Sets the exit code if the suite fails. */
+/** Runs a suite and returns its line for the summary. */
 async function runSuite(run: Run): Promise<string> {
-  const { suite } = run;
-  console.log(`\n== ${suite} tests ==`);
-  const env = { ...process.env, ...run.env, JETLAB_TEST_REPORT: reportFile(suite) };
-  const code = await runVisibly(process.execPath, commandOf(run), { cwd: root, env });
+  console.log(`\n== ${run.suite} tests ==`);
+  return summarize(run, await runVisibly(process.execPath, commandOf(run), { cwd: root, env: envOf(run) }));
+}
+
+/** Like `runSuite`, on half of the cores. Prints its output when the other suite has ended. */
+async function runBeside(run: Run, other: Promise<unknown>): Promise<string> {
+  const env = { ...envOf(run), VITEST_MAX_WORKERS: String(Math.ceil(availableParallelism() / 2)) };
+  const [{ code, output }] = await Promise.all([
+    runQuietly(process.execPath, commandOf(run), { cwd: root, env }),
+    other,
+  ]);
+  console.log(`\n== ${run.suite} tests ==\n${output}`);
+  return summarize(run, code);
+}
+
+function envOf(run: Run): NodeJS.ProcessEnv {
+  return { ...process.env, ...run.env, JETLAB_TEST_REPORT: reportFile(run.suite) };
+}
+
+/** Returns a suite's line for the summary. Sets the exit code if the suite has failed. */
+function summarize({ suite }: Run, code: number): string {
   const tally = readTally(suite, join(root, reportFile(suite)));
   if (code !== 0 || tally === null) process.exitCode = 1;
   return formatTally(suite, tally, code !== 0);

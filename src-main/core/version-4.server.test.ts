@@ -12,6 +12,7 @@ import { judgeCase, parseCase } from '#features/diagnosis/model/case-file.ts';
 import { readProject } from '#features/project/service/read-project.ts';
 import { parseLesson } from '#features/teaching/service/lesson/file/parse-lesson.ts';
 import { describeStreams, EarlierRelease } from './testing/earlier-release.ts';
+import { expectTimelineAndRecordings } from './testing/stored-timeline.ts';
 import { tempFolder } from './testing/temp-folder.ts';
 import { TestCore } from './testing/test-core.ts';
 
@@ -105,20 +106,7 @@ describe.runIf(release.isThere)('what the fourth release has stored', () => {
   });
 
   test('the timeline has every event, and the recordings and the replay play', async () => {
-    const { lab, manifest } = stored;
-
-    const { events } = await lab.call('timeline.range', { from: 0, to: manifest.madeAt, limit: 5_000 });
-    const listed = lab.topic('recording.list', null).value.filter(({ id }) => manifest.recordings.includes(id));
-    const replay = await lab.call('recording.open', { path: release.path('members.jetlab-replay') });
-
-    const counts = [...Map.groupBy(events, ({ kind }) => kind)].map(([kind, { length }]) => [kind, length]);
-    expect(Object.fromEntries(counts)).toEqual(manifest.events);
-    expect(listed).toHaveLength(manifest.recordings.length);
-    expect(replay).toMatchObject({ from: manifest.replay.from, to: manifest.replay.to });
-    for (const { id, from, to } of [...listed, replay]) {
-      const moment = await lab.call('recording.at', { recording: id, time: (from + to) / 2 });
-      expect(Object.keys(moment.values)).toContain('lab.snapshot');
-    }
+    await expectTimelineAndRecordings(stored.lab, stored.manifest, release.path('members.jetlab-replay'));
   });
 
   test('the experiment, its report, the lesson, the diagnoses and the audit are read', async () => {

@@ -12,6 +12,7 @@ import { readProject } from '#features/project/service/read-project.ts';
 import { parseLesson } from '#features/teaching/service/lesson/file/parse-lesson.ts';
 import { readSavedTraces, SAVED_TRACES } from '#features/trace/service/saved-traces.ts';
 import { describeStreams, EarlierRelease } from './testing/earlier-release.ts';
+import { expectTimelineAndRecordings } from './testing/stored-timeline.ts';
 import { tempFolder } from './testing/temp-folder.ts';
 import { TestCore } from './testing/test-core.ts';
 
@@ -73,20 +74,7 @@ describe.runIf(release.isThere)('what the fifth release has stored', () => {
   });
 
   test('the timeline has every event, and the recording and the replay play', async () => {
-    const { lab, manifest } = stored;
-
-    const { events } = await lab.call('timeline.range', { from: 0, to: manifest.madeAt, limit: 5_000 });
-    const listed = lab.topic('recording.list', null).value.filter(({ id }) => manifest.recordings.includes(id));
-    const replay = await lab.call('recording.open', { path: release.path('debug.jetlab-replay') });
-
-    const counts = [...Map.groupBy(events, ({ kind }) => kind)].map(([kind, { length }]) => [kind, length]);
-    expect(Object.fromEntries(counts)).toEqual(manifest.events);
-    expect(listed).toHaveLength(manifest.recordings.length);
-    expect(replay).toMatchObject({ from: manifest.replay.from, to: manifest.replay.to });
-    for (const { id, from, to } of [...listed, replay]) {
-      const moment = await lab.call('recording.at', { recording: id, time: (from + to) / 2 });
-      expect(Object.keys(moment.values)).toContain('lab.snapshot');
-    }
+    await expectTimelineAndRecordings(stored.lab, stored.manifest, release.path('debug.jetlab-replay'));
   });
 
   test('the learner has her progress, in the workspace and in her file', async () => {

@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { isInBrowser } from '../reports.ts';
 import type { SuiteName } from '../suites.ts';
 
-/** The seconds that each slow file took on two cores, by suite and path. `npm run test:durations` writes it. */
+/** The seconds that each file took on two cores, by suite and path. `npm run test:durations` writes it. */
 export const DURATIONS_FILE = join(import.meta.dirname, 'durations.json');
 
 const Durations = z.record(z.string(), z.record(z.string(), z.number()));
