@@ -33,10 +33,7 @@ export async function startWebHost(
   workspace: string,
   { entries, opensBrowser }: { entries: CoreEntries; opensBrowser: boolean },
 ): Promise<{ run: RunFile; end(): Promise<void> }> {
-  const beside = dirname(entries.brokerHost);
-  const entry = entries.brokerHost.endsWith('.ts')
-    ? join(beside, '../../src-main/web/main.ts')
-    : join(beside, 'web.js');
+  const entry = join(dirname(entries.cli), entries.cli.endsWith('.ts') ? '../web/main.ts' : 'web.js');
   const logFile = join(workspace, 'up.log');
   mkdirSync(workspace, { recursive: true, mode: 0o700 });
   // Only this user may read the log, because the child prints its address, which contains the token.
