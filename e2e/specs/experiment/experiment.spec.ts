@@ -122,14 +122,14 @@ test('the editor shows the line and column of an error in an experiment', async 
   await expect(app.lab.editor).toBeFocused();
 });
 
-test('the editor warns of an unknown field of a fault, and the experiment can still run', async ({ app }) => {
+test('the editor warns of text that YAML drops, and the experiment can still run', async ({ app }) => {
   await app.ready();
   await app.lab.open('Experiments');
   const text = killTheLeader({ name: 'X', replicas: 3, publishGap: '1s', meanwhile: '{ do: pause, for: 1s }' });
   await app.lab.write(text);
 
-  await replaceText(app.lab.editor, text.replace('{ kind: ', '{ colour: red, kind: '));
+  await replaceText(app.lab.editor, text.replace('name: X', 'name: Kill #1'));
 
-  await expect(app.lab.problems).toContainText('Jetlab does not know the field colour');
+  await expect(app.lab.problems).toContainText('YAML drops “#1”');
   await expect(app.lab.runButton).toBeEnabled();
 });

@@ -222,6 +222,8 @@ test('the list of buckets shows a killed replica as down', async ({ app, lab }) 
   await app.ready();
   await using client = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
   await new Kvm(client).create('settings', { replicas: 3 });
+  // The list of programs moves the nodes when it appears.
+  await expect(app.page.getByText('Your programs', { exact: true })).toBeVisible();
   await app.cluster.kill('n3');
   await app.open('KV');
 

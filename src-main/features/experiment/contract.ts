@@ -31,7 +31,7 @@ export const experiment = {
   'experiment.remove': command({ effect: 'local', input: z.object({ file: ExperimentFileName }), output: z.null() }),
   /** Checks the text of an experiment file, and returns its errors in the order of the text; empty if it is valid. */
   'experiment.check': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),
-  /** Returns the probable mistakes of an experiment that can run, such as an unknown field of a fault. */
+  /** Returns the probable mistakes of an experiment that can run, such as text that YAML takes for a comment. */
   'experiment.warnings': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),
   /**
    * Starts an experiment, and returns as soon as it has begun; `experiment.status` reports its progress. If the

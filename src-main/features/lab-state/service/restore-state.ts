@@ -97,8 +97,8 @@ export async function loadReadyMade(
   if (!options.keepsBefore) requireConfirmed(options.confirm, name);
   const host = context.hostFor(by);
   requireIdle(host, `Making “${name}”`);
-  if (options.keepsBefore) await context.lab.memory.requireKept({ stops: 'all', acceptsLoss: options.acceptsLoss });
-  return work.run('make', name, () => {
+  return work.run('make', name, async () => {
+    if (options.keepsBefore) await context.lab.memory.requireKept({ stops: 'all', acceptsLoss: options.acceptsLoss });
     const { persistence, size, versions, account, access } = settingsOf(context);
     const current = { kind: 'ready-made' as const, id: plan.id, name, since: Date.now() };
     return replaceData(

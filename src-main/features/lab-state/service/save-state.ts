@@ -22,8 +22,8 @@ export async function saveState(
   const { lab, savedStates, stores, work } = context;
   savedStates.requireFreeName(name);
   requireIdle(context.hostFor(by), `Saving “${name}”`);
-  await lab.memory.requireKept({ stops: 'all', acceptsLoss });
   return work.run('save', name, async (signal) => {
+    await lab.memory.requireKept({ stops: 'all', acceptsLoss });
     const size = await stores.measure(stores.persistence);
     requireBudget(context, `“${name}”`, size.bytes);
     await requireDisk(savedStates.dir, `“${name}”`, size.bytes);

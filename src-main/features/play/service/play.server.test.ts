@@ -337,7 +337,9 @@ test("a program with Play's address never reaches the user's streams, whatever i
   const plain = await connect({ servers: first, maxReconnectAttempts: -1, reconnectTimeWait: 50 });
   const asLab = await connect({ servers: second, user: 'lab', pass: 'lab' });
   const heard = asLab.subscribe('mine.>');
-  await asLab.flush();
+  // Interest reaches the other node in the order of the subscriptions.
+  asLab.subscribe('echo', { callback: (_, message) => void message.respond() });
+  await until('the other node knows the subscription', () => plain.request('echo'));
 
   plain.publish('mine.plain');
   asLab.publish('mine.lab');
@@ -350,6 +352,7 @@ test("a program with Play's address never reaches the user's streams, whatever i
   expect((await jetstream(plain).publish('orders.eu.created', '{}', { msgID: 'own' })).stream).toBe('ORDERS');
   await lab.call('node.kill', { node: 'n1' });
   await until('it has moved', () => !first.endsWith(plain.getServer()) && plain.info?.server_name !== 'n1');
+  await until('its new node answers', () => plain.request('echo'));
   plain.publish('mine.moved');
   await until('that arrives in Play', () => heard.getReceived() === 5);
 
