@@ -46,7 +46,13 @@ describe.skipIf(process.platform !== 'linux')('files that are too large, for Jet
   );
 
   test.each([
-    ['design lint', 'dump.yaml', `[${'{"id": 1, "tags": ["a", "b"]}, '.repeat(600_000)}1]`, '16 million characters'],
+    ['design lint', 'dump.yaml', `[${'{"id": 1, "tags": ["a", "b"]}, '.repeat(600_000)}1]`, 'A design must be a map'],
+    [
+      'design lint',
+      'anchors.yaml',
+      `all: &all [${'{"id": 1, "tags": ["a", "b"]}, '.repeat(600_000)}1]`,
+      '16 million characters',
+    ],
     ['kv import keys', 'log.ndjson', 'GET /index.html 200\n'.repeat(600_000), 'none of its first 1000 lines'],
   ])('%s names the cause for a large %s of another kind', async (command, name, text, cause) => {
     const file = join(dirname(huge), name);

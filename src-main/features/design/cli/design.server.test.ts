@@ -39,9 +39,9 @@ test('a design is checked, exported and imported without a lab', async () => {
   expect(wrong.code).toBe(10);
   expect(wrong.out.split('\n').map((line) => line.replace(bad, 'bad.yaml'))).toEqual([
     'bad.yaml:7:5: error kind: it must be event, command, request, or state, not "rumour"',
-    'bad.yaml:5:3: error a.b is loss-critical, but no stream stores it. Subscribers that are not connected miss it. Possible fixes: Add stream A; Declare loss-tolerant. [critical-not-stored]',
-    'bad.yaml:8:3: warning Events has only one token. [single-token]',
-    'bad.yaml:8:3: note The first token Events does not name a domain. [generic-top]',
+    'bad.yaml:5:5: error a.b is loss-critical, but no stream stores it. Subscribers that are not connected miss it. Possible fixes: Add stream A; Declare loss-tolerant. [critical-not-stored]',
+    'bad.yaml:8:5: warning Events has only one token. [single-token]',
+    'bad.yaml:8:5: note The first token Events does not name a domain. [generic-top]',
     '2 subjects: 2 errors, 1 warning, 1 note.',
     '',
   ]);
