@@ -33,6 +33,20 @@ test('continues an interrupted download where it stopped', async () => {
   expect(ranges[1]).toMatch(/^bytes=[1-9]\d*-$/);
 });
 
+test('downloads from a server that closes its connection at the end, as HTTP/1.0 does', async () => {
+  await using folder = await temporaryFolder();
+  const large = Buffer.alloc(4_000_000);
+  const head = `HTTP/1.0 200 OK\r\nContent-Length: ${large.length}\r\n\r\n`;
+  await using server = await serve(({ socket }) => void socket.end(Buffer.concat([Buffer.from(head), large])));
+  const wanted = { url: server.url, sha256: createHash('sha256').update(large).digest('hex'), onBytes: quiet };
+
+  for (let round = 0; round < 20; round++) {
+    const file = join(folder.dir, String(round));
+    await download({ ...wanted, file, attempts: 1 });
+    expect(statSync(file).size).toBe(large.length);
+  }
+});
+
 test('downloads the whole file again if the server cannot continue', async () => {
   await using folder = await temporaryFolder();
   const file = join(folder.dir, 'archive');

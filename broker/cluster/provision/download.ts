@@ -1,6 +1,7 @@
 import { createWriteStream } from 'node:fs';
 import { rm, stat } from 'node:fs/promises';
-import { Readable } from 'node:stream';
+import type { IncomingMessage } from 'node:http';
+import { text } from 'node:stream/consumers';
 import { pipeline } from 'node:stream/promises';
 import { sha256Of } from './program/file-digest.ts';
 
@@ -48,9 +49,19 @@ export async function download({ attempts = 4, stallMs = 20_000, ...wanted }: Do
 
 /** Downloads a small text file, such as a list of SHA-256 sums, and returns its content. */
 export async function downloadText(url: string, timeoutMs = 20_000): Promise<string> {
-  const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) });
-  if (!response.ok) throw new HttpStatusError(response.status);
-  return response.text();
+  return text(await get(url, AbortSignal.timeout(timeoutMs)));
+}
+
+/** Not `fetch`, which crashes Node 24 if a server closes its connection at the end of a body, as HTTP/1.0 does. */
+async function get(url: string, signal: AbortSignal, headers: Record<string, string> = {}): Promise<IncomingMessage> {
+  const { http, https } = (await import('follow-redirects')).default;
+  const response = await new Promise<IncomingMessage>((resolve, reject) => {
+    (url.startsWith('https:') ? https : http).get(url, { signal, headers }, resolve).on('error', reject);
+  });
+  const { statusCode = 0 } = response;
+  if (statusCode < 300) return response;
+  response.destroy();
+  throw new HttpStatusError(statusCode);
 }
 
 export class HttpStatusError extends Error {
@@ -72,19 +83,10 @@ async function fetchRest(wanted: Omit<Download, 'attempts' | 'stallMs'>, stallMs
   const have = await sizeOf(wanted.file);
   const stall = new StallGuard(stallMs);
   try {
-    const headers = have > 0 ? { range: `bytes=${have}-` } : undefined;
-    const response = await fetch(wanted.url, { signal: stall.signal, ...(headers && { headers }) });
-    // Status 416 means that the server has no bytes beyond those already downloaded. The SHA-256 check that follows
-    // shows whether the file is complete.
-    if (response.status === 416 && have > 0) {
-      await response.body?.cancel();
-      return;
-    }
-    if (!response.ok || response.body === null) throw new HttpStatusError(response.status);
-
-    const continues = response.status === 206;
+    const response = await get(wanted.url, stall.signal, have > 0 ? { range: `bytes=${have}-` } : {});
+    const continues = response.statusCode === 206;
     let done = continues ? have : 0;
-    const length = Number(response.headers.get('content-length') ?? Number.NaN);
+    const length = Number(response.headers['content-length']);
     const total = Number.isFinite(length) ? done + length : undefined;
     const counted = async function* (source: AsyncIterable<Uint8Array>) {
       for await (const chunk of source) {
@@ -94,13 +96,11 @@ async function fetchRest(wanted: Omit<Download, 'attempts' | 'stallMs'>, stallMs
         yield chunk;
       }
     };
-    await pipeline(
-      Readable.from(response.body),
-      counted,
-      createWriteStream(wanted.file, { flags: continues ? 'a' : 'w' }),
-    );
+    await pipeline(response, counted, createWriteStream(wanted.file, { flags: continues ? 'a' : 'w' }));
     if (total !== undefined && done < total) throw new Error(`the connection ended after ${done} of ${total} bytes`);
   } catch (error) {
+    // The server has no bytes beyond those already downloaded. The SHA-256 shows whether the file is complete.
+    if (error instanceof HttpStatusError && error.status === 416 && have > 0) return;
     throw stall.signal.aborted ? new Error(`no data came for ${stallMs / 1000} s`, { cause: error }) : error;
   } finally {
     stall.end();

@@ -9,7 +9,7 @@ import { programName } from '../program/program-name.ts';
 import { PINNED_VERSION } from '../program/server-version.ts';
 import type { ProgramSource, Progress } from '../source.ts';
 
-export const RELEASES = 'https://github.com/nats-io/nats-server/releases/download';
+const RELEASES = 'https://github.com/nats-io/nats-server/releases/download';
 
 /** A platform as Node names it. */
 export interface Machine {
@@ -101,8 +101,8 @@ function goNames({ platform, arch }: Machine): string {
 }
 
 /** Why a download failed, in a few words. */
-export function fetchReason(error: unknown): string {
+function fetchReason(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  // fetch reports only "fetch failed". The reason is in its cause.
-  return error.cause instanceof Error ? `${error.message} (${error.cause.message})` : error.message;
+  // If each address of a host has refused, the error has only a code.
+  return error.message || String((error as NodeJS.ErrnoException).code);
 }
