@@ -7,6 +7,7 @@ import type { Plugin, Rolldown } from 'vite';
 import { inlineContractNames } from './scripts/inline-contract-names.ts';
 import { recordBuild, withImports } from './scripts/launch/build-record.ts';
 import { bundleHosts } from './scripts/launch/bundle-hosts.ts';
+import { buildManual } from './scripts/manual/build-manual.ts';
 
 const WITHOUT_DOM = 'decode-named-character-reference';
 
@@ -124,6 +125,7 @@ export default defineConfig({
       rolldownOptions: {
         input: {
           desktop: 'src-main/desktop/main.ts',
+          'desktop-host': 'src-main/desktop/host-main.ts',
           web: 'src-main/web/main.ts',
           cli: 'src-main/cli/main.ts',
           'broker-host': 'broker/observe/host/main.ts',
@@ -181,7 +183,7 @@ export default defineConfig({
     root: 'src-renderer',
     // The Markdown parser runs in a worker. The browser build of this package needs a `document`.
     resolve: { alias: { [WITHOUT_DOM]: fileURLToPath(import.meta.resolve(WITHOUT_DOM)) } },
-    plugins: [react(), inlineContractNames, pagesAtRoot, fontLicenses, record.end],
+    plugins: [react(), inlineContractNames, pagesAtRoot, fontLicenses, buildManual, record.end],
     build: {
       outDir: 'out/renderer',
       license,

@@ -64,7 +64,7 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
   },
   { files: SERVICES, may: [...HOST, SERVICE_PACKAGES, 'package.json', 'docs/examples/programs/*'] },
   { files: ['src-main/web/**'], may: [...HOST, 'src-main/core/**'] },
-  { files: ['src-main/desktop/**'], may: [...HOST, 'src-main/core/**', 'npm:electron'] },
+  { files: ['src-main/desktop/**'], may: [...HOST, 'src-main/core/**', 'npm:{electron,shell-path}'] },
   { files: ['src-main/preload/**'], may: ['npm:electron'] },
 
   {

@@ -1,11 +1,12 @@
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { quoteFor } from '#basics/text/shell-word.ts';
+import { toastRefusal } from './actions/toast-refusal.ts';
 import './styles/tokens.css';
 import './styles/base.css';
-import { toastRefusal } from './actions/toast-refusal.ts';
 import { App } from './app/App.tsx';
 import { explainBrowser } from './app/explain-browser.ts';
+import { returnToLastScreen } from './app/last-screen.ts';
 import { registerActions } from './app/register.ts';
 import { screenOf } from './app/screens.tsx';
 import { showRememberedTheme } from './app/theme.ts';
@@ -13,6 +14,7 @@ import { bridgeTransport, createHostClient, keepToken, socketTransport, takeToke
 import { currentPath, currentTarget, partsOf } from './state/route.ts';
 
 showRememberedTheme();
+returnToLastScreen();
 // Load the fonts now. A browser would otherwise load each at its first use, and then lay out the whole page again.
 for (const family of ['Inter', 'JetBrains Mono']) document.fonts.load(`1em "${family}"`).catch(() => undefined);
 quoteFor(navigator.platform.startsWith('Win') ? 'windows' : 'posix');

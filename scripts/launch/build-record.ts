@@ -21,6 +21,7 @@ const SOURCES = [
   'resources/designs',
   'docs/examples/programs',
   'scripts/launch',
+  'scripts/manual',
   'scripts/node',
 ];
 const CONFIGURATION = ['electron.vite.config.ts', 'package.json', 'package-lock.json'];

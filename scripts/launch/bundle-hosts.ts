@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { build, type Plugin } from 'vite';
 
 /** The entries that start a whole host, and so load nearly all of the main build. */
-const HOSTS = ['desktop', 'web'];
+const HOSTS = ['desktop-host', 'web'];
 
 /**
  * Bundles the built entries of the desktop and web hosts a second time, without the other entries. The main build is

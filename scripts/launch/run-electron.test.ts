@@ -1,4 +1,3 @@
-import { existsSync } from 'node:fs';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -51,23 +50,6 @@ describe.runIf(process.platform !== 'win32')('the window', () => {
     });
     await using later = await standIn(`echo "${WINDOW_LINES.shown}" >&2; kill -SEGV $$`);
     expect(await runElectron(later.program, '/app', null, { startMs: 0 })).toEqual({ code: 143 });
-  });
-
-  test('counts as not opened if Electron hangs without a report, and Electron keeps running', async () => {
-    await using electron = await standIn('until [ -e "$0.go" ]; do sleep 0.02; done; touch "$0.late"');
-
-    expect(await runElectron(electron.program, '/app', null, { reportTimeoutMs: 100 })).toEqual({
-      reason: 'Electron has shown no window after 0.1 s',
-    });
-    await writeFile(`${electron.program}.go`, '');
-    await expect.poll(() => existsSync(`${electron.program}.late`), { timeout: 30_000 }).toBe(true);
-  });
-
-  test.concurrent.each(Object.values(WINDOW_LINES))('has no timeout after the app has written "%s"', async (line) => {
-    // The fake Electron runs for longer than `reportTimeoutMs`.
-    await using electron = await standIn(`echo "${line}." >&2; sleep 1.2`);
-
-    expect(await runElectron(electron.program, '/app', null, { reportTimeoutMs: 1_000 })).toEqual({ code: 0 });
   });
 
   test('reports a missing Electron program', async () => {

@@ -10,20 +10,14 @@ const WINDOWS_CRASH = 0x80_00_00_00;
 /** STATUS_BREAKPOINT, with which Electron ends on Windows if its sandboxed processes may not read their program. */
 const WINDOWS_SANDBOX_CRASH = 0x80_00_00_03;
 /**
- * How long to wait for the app to report on its window. The app has its own, shorter timeout for showing the window, so
- * this one only catches an Electron that hangs before the app's code runs.
- */
-const REPORT_TIMEOUT_MS = 30_000;
-/**
  * A crash within this time after the first page was shown still counts as a failed start. Chromium crashes that early
  * when it gives up on a graphics driver.
  */
 const START_MS = 10_000;
 
 /**
- * Runs Electron, and resolves with its exit code. If the window never appeared, resolves with the `reason` instead, so
- * that the caller can fall back to the browser. An Electron that is merely slow is left running; its window later shows
- * the same lab as the browser.
+ * Runs Electron, and resolves with its exit code. If Electron does not start, resolves with the `reason` instead, so
+ * that the caller can use the browser. A slow start is left to the app, which has the one timer for that.
  *
  * @param root the app's folder; null for a packaged app, which knows its own folder
  */
@@ -31,7 +25,7 @@ export function runElectron(
   program: string,
   root: string | null,
   workspace: string | null,
-  { startMs = START_MS, reportTimeoutMs = REPORT_TIMEOUT_MS } = {},
+  { startMs = START_MS } = {},
 ): Promise<{ code: number } | { reason: string }> {
   const env = { ...process.env };
   // Editors that are Electron apps themselves set this variable. It would make Electron run as plain Node, without a
@@ -40,10 +34,6 @@ export function runElectron(
   const args = [...(root === null ? [] : [root]), ...(workspace === null ? [] : ['--workspace', workspace])];
   const child = spawn(program, args, { env, stdio: ['inherit', 'inherit', 'pipe'] });
   const { promise, resolve } = Promise.withResolvers<{ code: number } | { reason: string }>();
-  const timeout = setTimeout(
-    () => resolve({ reason: `Electron has shown no window after ${reportTimeoutMs / 1_000} s` }),
-    reportTimeoutMs,
-  );
   let tail = '';
   let reportedAt: number | null = null;
   child.stderr.on('data', (part: Buffer) => {
@@ -52,14 +42,10 @@ export function runElectron(
     process.stderr.write(part);
     if (reportedAt !== null || !Object.values(WINDOW_LINES).some((line) => output.includes(line))) return;
     reportedAt = performance.now();
-    clearTimeout(timeout);
   });
 
   let isAsked = false;
-  const ignoreInterrupt = (): void => {
-    isAsked = true;
-    clearTimeout(timeout);
-  };
+  const ignoreInterrupt = (): void => void (isAsked = true);
   const forward = (signal: NodeJS.Signals): void => {
     ignoreInterrupt();
     child.kill(signal);
@@ -68,7 +54,6 @@ export function runElectron(
   process.on('SIGTERM', forward);
   child.on('error', (error) => resolve({ reason: `Electron does not start: ${error.message}` }));
   child.on('close', (code, signal) => {
-    clearTimeout(timeout);
     process.off('SIGINT', ignoreInterrupt);
     process.off('SIGTERM', forward);
     const isEarly = !isAsked && (reportedAt === null || performance.now() - reportedAt < startMs);

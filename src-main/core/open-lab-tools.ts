@@ -178,6 +178,7 @@ export async function openLabTools(
     new Runner({
       lab,
       file: join(workspace.files.root, 'programs.json'),
+      shellReady: options.shellReady,
       variablesFor: async (user) => {
         const addresses = await router.hostFor('app').call('listener.addresses', null);
         const [webSocket] = addresses.find(({ name }) => name === 'websocket')?.urls ?? [];

@@ -32,6 +32,8 @@ export interface PlatformOptions {
   /** Whether the lab may start with the host. If `false`, it stays off until requested, whatever the settings say. */
   startsLab?: boolean;
   env?: Record<string, string | undefined>;
+  /** Resolves when the environment of this process is that of the user's shell. Programs start only then. */
+  shellReady?: Promise<void>;
   timings?: Partial<ClusterTimings>;
   /** With `quick`, a killed leader is replaced at once, and not after the servers' election timeout of 4 to 9 s. */
   elections?: 'quick';

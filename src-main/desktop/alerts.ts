@@ -1,6 +1,7 @@
-import { app, BrowserWindow, dialog, Notification } from 'electron';
+import { app, BrowserWindow, Notification } from 'electron';
 import type { Host } from '#features/contracts.ts';
 import type { Alert } from '#features/health/model/alert.ts';
+import { showBox } from './message-box.ts';
 
 type Open = (what: Pick<Alert, 'site' | 'about'>) => void;
 
@@ -47,14 +48,13 @@ function createDialogFallback(open: Open): (alert: Alert) => void {
     const [alert, window] = [waiting, BrowserWindow.getFocusedWindow()];
     if (alert === null || window === null || isShowing) return;
     [waiting, isShowing] = [null, true];
-    const { response } = await dialog.showMessageBox(window, {
+    const { response } = await showBox(window, {
       message: `${new Date(alert.at).toLocaleString()}: ${alert.title}`,
       detail:
         `${alert.text}\n\nThe system refused to show this as a notification. ` +
         'Allow notifications for Jetlab in the settings of the system, or turn them off in those of Jetlab.',
       buttons: ['Show', 'Close'],
       cancelId: 1,
-      noLink: true,
     });
     isShowing = false;
     if (response === 0) open(alert);

@@ -1,5 +1,5 @@
-import { pathToFileURL } from 'node:url';
-import { net, protocol } from 'electron';
+import { readFile } from 'node:fs/promises';
+import { protocol } from 'electron';
 import { pageFile } from '#platform/pages/page-file.ts';
 import { securityHeaders } from '#platform/pages/security-headers.ts';
 
@@ -30,7 +30,8 @@ export function serveAppPages(rendererDir: string): void {
     const url = new URL(request.url);
     const file = isAppPage(request.url) && request.method === 'GET' ? pageFile(rendererDir, url.pathname) : null;
     if (file === null) return new Response('Not found', { status: 404, headers: securityHeaders({ connect: [] }) });
-    const body = await net.fetch(pathToFileURL(file.path).href);
-    return new Response(body.body, { headers: { ...securityHeaders({ connect: [] }), 'content-type': file.type } });
+    return new Response(await readFile(file.path), {
+      headers: { ...securityHeaders({ connect: [] }), 'content-type': file.type },
+    });
   });
 }

@@ -1,164 +1,168 @@
 import { join } from 'node:path';
-import { app, BrowserWindow, dialog } from 'electron';
-import type { ValueOf } from '#features/contracts.ts';
-import type { Opened, PageReport, WindowAction } from '#features/settings/contract/window.ts';
-import { Cell } from '#platform/rpc/cell.ts';
+import { app, BrowserWindow } from 'electron';
+import { WINDOW_LINES } from '#features/settings/contract/window-failure.ts';
+import type { WindowAction } from '#features/settings/contract/window.ts';
+import { manualPath } from '#platform/protocol/manual-path.ts';
+import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { APP_URL } from './app-protocol.ts';
-import type { BrowserFallback } from './browser-fallback.ts';
-import type { DesktopHost } from './desktop-host.ts';
-import { serveWindows } from './ipc-adapter.ts';
+import type { BrowserOffer } from './browser-offer.ts';
+import type { ConnectedHost } from './host-process.ts';
 import { LastWindow, type BrowserUse } from './last-window.ts';
 import type { LaunchOptions } from './launch-options.ts';
 import { openAtLogin, opensAtLogin } from './login-item.ts';
-import { readOpened } from './opened.ts';
-import { PageWatchdog } from './page-watchdog.ts';
+import { reasonOf, showBox } from './message-box.ts';
+import { connectPages } from './page-line.ts';
 import { UnsavedGuard } from './unsaved-guard.ts';
-import { runWindowAction, hostOfWindow, type AppOfWindow } from './window-part.ts';
+import { watchPage } from './watch-page.ts';
+import { WindowPart, type AppOfWindow, type AppState } from './window-part.ts';
 import { openWindow } from './window.ts';
 
-/** Opens and manages the app's windows: any number of main windows, and one for the audience of a presentation. */
+/** The `window.open` name by which a page asks for the audience window of a presentation. */
+const AUDIENCE_NAME = 'jetlab-audience';
+
+/** The app's windows: any number of main windows, one for the audience of a presentation, and one for the manual. */
 export class AppWindows implements AppOfWindow {
-  readonly value: Cell<NonNullable<ValueOf<'window.value'>>>;
+  state: AppState;
   readonly logsFolder: string;
   /**
    * Declared before `#last`, so that this guard's listeners run first: `#last` must see whether the guard has prevented
    * a quit.
    */
   readonly unsaved = new UnsavedGuard();
-  readonly #fallback: BrowserFallback;
-  readonly #watchdogs = new WeakMap<BrowserWindow, PageWatchdog>();
-  readonly #host: DesktopHost;
+  readonly #browser: BrowserOffer;
+  readonly #connected: Promise<ConnectedHost>;
   readonly #options: LaunchOptions;
-  readonly #pages = serveWindows();
-  /**
-   * Decides what closing the last window does to the cluster. `null` if the cluster belongs to another process, which
-   * keeps it running anyway.
-   */
-  readonly #last: LastWindow | null;
-  readonly #opened: Opened[] = [];
+  readonly #last = new LastWindow((window) => this.#browserUse(window));
+  /** The windows that show Jetlab's screens. The one that had the focus last is at the end. */
+  readonly #parts = new Map<BrowserWindow, WindowPart>();
+  readonly #failed = new WeakSet<BrowserWindow>();
   #audience: BrowserWindow | null = null;
+  #manual: BrowserWindow | null = null;
 
-  constructor(host: DesktopHost, options: LaunchOptions, fallback: BrowserFallback) {
-    this.#fallback = fallback;
-    this.#host = host;
+  constructor(connected: Promise<ConnectedHost>, options: LaunchOptions, browser: BrowserOffer) {
+    this.#browser = browser;
+    this.#connected = connected;
     this.#options = options;
     this.logsFolder = options.workspaceDir;
-    this.value = new Cell({
+    this.state = {
       hasMenu: process.platform === 'darwin',
-      endsCluster: host.isOwn,
+      endsCluster: true,
       opensAtLogin: opensAtLogin(options.again),
-      opened: 0,
-    });
-    this.#last = host.isOwn ? new LastWindow(host.host, (window) => this.#browserUse(window)) : null;
-    if (this.#last === null) app.on('window-all-closed', () => app.quit());
-    host.onConnection(this.#pages.reach);
+    };
   }
 
-  newWindow(): BrowserWindow {
-    return this.#openOn(APP_URL, 'window.json', 'page');
+  useHost({ host, isOwn }: ConnectedHost): void {
+    if (isOwn) this.#last.host = host;
+    this.#change({ endsCluster: isOwn });
   }
 
-  /**
-   * Brings a main window to the front, and opens one if there is none. If the window has failed to show its page, opens
-   * Jetlab in the browser again.
-   */
-  show(): BrowserWindow {
-    const window =
-      BrowserWindow.getAllWindows().find((browserWindow) => browserWindow !== this.#audience) ?? this.newWindow();
+  newWindow(beside: BrowserWindow | null, url = APP_URL): BrowserWindow {
+    return this.#withScreens(this.#open(url, 'window.json', { titleBar: 'page', beside }));
+  }
+
+  /** Brings the main window that was used last to the front, and opens one if there is none. */
+  show(): WindowPart {
+    const window = [...this.#parts.keys()].findLast((one) => one !== this.#audience) ?? this.newWindow(null);
     bringToFront(window);
-    const page = this.#watchdogs.get(window)?.state;
-    if (page?.at === 'failed') this.#fallback.open(page.failure, page.detail);
-    return window;
+    return this.#parts.get(window) as WindowPart;
   }
 
-  /** Queues a file or link that `readOpened` has read. A window's page takes it from the queue and opens it. */
-  open(what: Opened): void {
-    this.#opened.push(what);
-    this.value.set({ ...this.value.value, opened: this.#opened.length });
-  }
-
-  /** Reads a file or a link, and passes it to a page. */
-  async openFile(what: string): Promise<void> {
-    try {
-      this.open(await readOpened(what));
-    } catch (error) {
-      const detail = error instanceof Error ? error.message : String(error);
-      await dialog.showMessageBox({ type: 'warning', message: `Jetlab cannot open ${what}`, detail });
-    }
-  }
-
-  takeOpened(): Opened[] {
-    const taken = this.#opened.splice(0);
-    this.value.set({ ...this.value.value, opened: 0 });
-    return taken;
-  }
-
-  reportPage(window: BrowserWindow, report: PageReport): void {
-    this.#watchdogs.get(window)?.report(report);
+  showManual(page: 'README' | 'CHANGELOG'): void {
+    this.#showManualAt(new URL(manualPath(page), APP_URL).href);
   }
 
   openAtLogin(isOn: boolean): void {
     openAtLogin(isOn, this.#options.again);
-    this.value.set({ ...this.value.value, opensAtLogin: opensAtLogin(this.#options.again) });
+    this.#change({ opensAtLogin: opensAtLogin(this.#options.again) });
   }
 
-  /** Runs an action of the system menu. */
+  /** Runs an action of the system's menu, which on macOS exists without a window. */
   runAction(action: WindowAction): void {
     const focused = BrowserWindow.getFocusedWindow();
-    // If no window has the focus, opens the new window directly. Otherwise `show` would open one window, and the action
-    // a second one. This happens on macOS, where the menu exists without a window.
-    if (action === 'new-window' && focused === null) this.newWindow();
-    else void runWindowAction(focused ?? this.show(), action, this);
+    if (action === 'new-window' && this.#parts.size === 0) return void this.newWindow(null);
+    const part = (focused && this.#parts.get(focused)) ?? this.show();
+    part.run(action).catch((error: unknown) => showBox(focused, { type: 'warning', message: reasonOf(error) }));
   }
 
   /** Closes the focused window, for a keyboard shortcut. */
   closeFocused(): void {
     const window = BrowserWindow.getFocusedWindow();
-    if (window === null) return;
-    if (this.#last === null) window.close();
-    else void this.#last.close(window, 'running');
+    if (window !== null) void this.#last.close(window, 'running');
   }
 
-  /** Stops handling the IPC requests of the windows. */
-  end(): void {
-    this.#pages.close();
+  #change(change: Partial<AppState>): void {
+    this.state = { ...this.state, ...change };
+    for (const part of this.#parts.values()) part.refresh();
   }
 
   #browserUse(window: BrowserWindow): BrowserUse {
-    if (!this.#fallback.hasOpened) return 'none';
-    return this.#watchdogs.get(window)?.state.at === 'shown' ? 'beside' : 'instead';
+    if (!this.#browser.hasOpened) return 'none';
+    return this.#failed.has(window) ? 'instead' : 'beside';
   }
 
-  #openOn(url: string, stateFile: string, titleBar: 'page' | 'system'): BrowserWindow {
-    const { desktopDir, preload, rendererDir, windowTimeoutMs } = this.#options;
+  #open(url: string, stateFile: string, how: Partial<Parameters<typeof openWindow>[0]>): BrowserWindow {
+    const { desktopDir, preload, rendererDir } = this.#options;
     const window = openWindow({
       preload,
-      titleBar,
+      title: `Starting ${app.name}`,
+      titleBar: 'system',
+      beside: null,
       stateFile: join(desktopDir, stateFile),
       icon: join(rendererDir, 'icon.png'),
-      openAudience: () => this.#openAudience(),
+      open: (address, name) => {
+        if (name === AUDIENCE_NAME) this.#openAudience();
+        else if (new URL(address).pathname.startsWith(manualPath())) this.#showManualAt(address);
+        else this.newWindow(window, address);
+      },
+      ...how,
     });
-    const { host, hostOf } = this.#host;
-    this.#pages.attach(window.webContents, (target) =>
-      hostOfWindow(target === undefined ? host : hostOf(target), window, this),
-    );
-    this.#last?.watch(window);
-    this.unsaved.watch(window);
-    const watchdog = new PageWatchdog(window, windowTimeoutMs, (state) => this.#fallback.onPageState(window, state));
-    this.#watchdogs.set(window, watchdog);
+    this.#last.watch(window);
     // A failed load is only logged, because a page that reloads at once cancels its first load.
     window.loadURL(url).catch((error: unknown) => console.error(String(error)));
     return window;
   }
 
-  /**
-   * Opens the audience window at its last position, for example on a projector. If it is already open, brings it to the
-   * front.
-   */
+  #withScreens(window: BrowserWindow): BrowserWindow {
+    const { workspaceDir, windowTimeoutMs } = this.#options;
+    const isThere = watchPage(window, windowTimeoutMs, (failure) => {
+      this.#failed.add(window);
+      void this.#browser.ask(window, failure);
+    });
+    const recovered = (): void => {
+      this.#failed.delete(window);
+      this.#browser.withdraw(window);
+    };
+    const part = new WindowPart(window, this, ({ state, characters }) => {
+      isThere();
+      recovered();
+      console.error(
+        state === 'drawn' ? `${WINDOW_LINES.shown} (${characters} characters).` : `${WINDOW_LINES.covered}.`,
+      );
+    });
+    window.webContents.on('responsive', recovered);
+    this.#parts.set(window, part);
+    window.on('focus', () => this.#parts.delete(window) && this.#parts.set(window, part));
+    window.once('closed', () => this.#parts.delete(window));
+    const { runFile } = workspaceFiles(workspaceDir);
+    connectPages(window.webContents, { runFile, hostStarted: this.#connected, windowPart: part.host });
+    this.unsaved.watch(window);
+    return window;
+  }
+
+  /** Opens the audience window at its last position, for example on a projector, or brings it to the front. */
   #openAudience(): void {
     if (this.#audience !== null) return bringToFront(this.#audience);
-    this.#audience = this.#openOn(`${APP_URL}cluster?view=audience`, 'audience-window.json', 'system');
+    this.#audience = this.#withScreens(this.#open(`${APP_URL}cluster?view=audience`, 'audience-window.json', {}));
     this.#audience.once('closed', () => (this.#audience = null));
+  }
+
+  #showManualAt(url: string): void {
+    if (this.#manual !== null) {
+      void this.#manual.loadURL(url);
+      return bringToFront(this.#manual);
+    }
+    this.#manual = this.#open(url, 'manual-window.json', { preload: null, title: 'Jetlab' });
+    this.#manual.once('closed', () => (this.#manual = null));
   }
 }
 

@@ -1,6 +1,7 @@
-import { app, BrowserWindow, dialog } from 'electron';
+import { app, BrowserWindow } from 'electron';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { formatWork } from './format-work.ts';
+import { showBox } from './message-box.ts';
 
 /** How long closing the last window waits for an answer from the host or the servers. */
 const TIMEOUT_MS = 1_500;
@@ -21,15 +22,15 @@ export type BrowserUse = 'none' | 'instead' | 'beside';
  * and the app quits without a dialog while the cluster is idle (see `close` for an exception).
  */
 export class LastWindow {
-  readonly #host: Host;
+  /** The app's own host. Without one, closing the last window ends no cluster, and the app quits. */
+  host: Host | null = null;
   readonly #browserUse: (window: BrowserWindow) => BrowserUse;
   #isQuitting = false;
   #isAsking = false;
   #keepsRunning = false;
 
-  constructor(host: Host, browserUse: (window: BrowserWindow) => BrowserUse) {
+  constructor(browserUse: (window: BrowserWindow) => BrowserUse) {
     this.#browserUse = browserUse;
-    this.#host = host;
     app.on('before-quit', (event) => (this.#isQuitting = !event.defaultPrevented));
     app.on('window-all-closed', () => {
       if (!this.#keepsRunning) app.quit();
@@ -65,6 +66,7 @@ export class LastWindow {
   }
 
   async #choose(window: BrowserWindow, asks: 'busy' | 'running'): Promise<'keep' | 'stop' | 'cancel'> {
+    if (this.host === null) return 'stop';
     const browser = this.#browserUse(window);
     if (browser === 'instead') return 'keep';
     const summary = await this.#now('lab.summary', null);
@@ -74,7 +76,7 @@ export class LastWindow {
     const tab = browser === 'beside' ? ['Jetlab has also opened in your browser.'] : [];
     const work = [...formatWork(summary, await this.#clients()), ...tab];
     if (work.length === 0 && asks === 'busy') return 'stop';
-    const { response, checkboxChecked } = await dialog.showMessageBox(window, {
+    const { response, checkboxChecked } = await showBox(window, {
       type: 'question',
       message: 'Keep the cluster running?',
       detail: [
@@ -85,11 +87,10 @@ export class LastWindow {
       defaultId: 0,
       cancelId: 2,
       checkboxLabel: 'Do not ask again',
-      noLink: true,
     });
     const choice = CHOICES[response];
     if (choice === undefined) return 'cancel';
-    if (checkboxChecked) await this.#host.call('settings.update', { lastWindow: choice });
+    if (checkboxChecked) await this.host.call('settings.update', { lastWindow: choice });
     return choice;
   }
 
@@ -107,11 +108,11 @@ export class LastWindow {
   /** Subscribes to one of the host's topics, and returns its current value. */
   #now<K extends TopicName>(name: K, params: ParamsOf<K>): Promise<ValueOf<K>> {
     const { promise, resolve, reject } = Promise.withResolvers<ValueOf<K>>();
-    const stop = this.#host.watch(name, params, resolve);
+    const stop = this.host?.watch(name, params, resolve);
     const timer = setTimeout(() => reject(new Error(`${name} has no value yet`)), TIMEOUT_MS);
     return promise.finally(() => {
       clearTimeout(timer);
-      stop();
+      stop?.();
     });
   }
 }

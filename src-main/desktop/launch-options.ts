@@ -1,10 +1,10 @@
-import { join, resolve } from 'node:path';
-import { cacheDir } from '#broker/cluster/provision/index.ts';
-import { hostEntries, type CoreEntries } from '#platform/workspace/entries.ts';
+import { dirname, join, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { rootOf } from '#platform/workspace/entries.ts';
 import { findWorkspace } from '#platform/workspace/paths.ts';
 import { openedArguments } from './opened.ts';
 
-const WINDOW_TIMEOUT_SECONDS = 8;
+const WINDOW_TIMEOUT_SECONDS = 30;
 
 /** The start options of the desktop app, and the paths of its built parts. */
 export interface LaunchOptions {
@@ -13,20 +13,17 @@ export interface LaunchOptions {
   project: string | null;
   /** Where Electron and the windows keep their state. */
   desktopDir: string;
-  cacheDir: string;
-  /** The folder of the nats-server in a packaged app; `undefined` when Jetlab runs from a source checkout. */
-  bundledDir: string | undefined;
   /** The first port to try when the port setting is Automatic; used by tests. */
   firstPort: number | undefined;
-  /** How long a window may take to show its page, before Jetlab opens in the browser. */
+  /** How long a window may take to show its page, before Jetlab offers the browser. */
   windowTimeoutMs: number;
   rendererDir: string;
   preload: string;
   /** The files and links among the launch arguments, which the app opens at its start. */
   opened: string[];
-  /** The arguments for relaunching with the same options, without the files and links to open. */
+  /** The arguments that open the same workspace from any folder, without the files and links to open. */
   again: string[];
-  entries: CoreEntries;
+  hostEntry: string;
 }
 
 /**
@@ -39,29 +36,27 @@ export function readLaunchOptions(argv: string[], env: NodeJS.ProcessEnv, entryU
   const named = at === -1 ? undefined : argv[at + 1];
   const joined = argv.find((arg) => arg.startsWith('--workspace='))?.slice('--workspace='.length);
   const wanted = named ?? joined;
-  const resources: string | undefined = process.resourcesPath;
-  const { entries, rendererDir } = hostEntries(entryUrl);
-  if (rendererDir === null) throw new Error('The pages are missing. Run `npm run build`.');
+  const entry = fileURLToPath(entryUrl);
+  const rendererDir = join(rootOf(entry), 'out', 'renderer');
   const { dir: workspace, project } =
     wanted === undefined ? findWorkspace(env) : { dir: resolve(wanted), project: null };
   // The value of `--workspace` is never a file to open, even if it has the extension of a file that Jetlab opens.
   const isOpened = (arg: string, i: number): boolean =>
     i > 0 && argv[i - 1] !== '--workspace' && openedArguments([arg], process.cwd()).length > 0;
+  const own = argv.filter((arg, i) => i > 0 && !isOpened(arg, i) && !/^--(inspect|remote-debugging)/.test(arg));
   const windowTimeout = Number(env['JETLAB_WINDOW_TIMEOUT']);
   const firstPort = Number(env['JETLAB_FIRST_PORT']);
   return {
     opened: openedArguments(argv.filter(isOpened), process.cwd()),
-    again: withAbsoluteWorkspace(argv.filter((arg, i) => i > 0 && !isOpened(arg, i))),
+    again: [...withAbsoluteWorkspace(own), ...(project === null ? [] : ['--workspace', workspace])],
     windowTimeoutMs: 1_000 * (windowTimeout > 0 ? windowTimeout : WINDOW_TIMEOUT_SECONDS),
     firstPort: firstPort > 0 ? firstPort : undefined,
     workspaceDir: workspace,
     project,
     desktopDir: join(workspace, 'desktop'),
-    cacheDir: cacheDir(env),
-    bundledDir: resources === undefined ? undefined : join(resources, 'nats-server'),
     rendererDir,
     preload: join(rendererDir, '../preload/bridge.cjs'),
-    entries,
+    hostEntry: join(dirname(entry), 'desktop-host.js'),
   };
 }
 

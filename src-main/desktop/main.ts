@@ -1,30 +1,31 @@
-import { setTimeout as delay } from 'node:timers/promises';
-import { app, dialog, nativeTheme, session } from 'electron';
+import { app, BrowserWindow, dialog, nativeTheme, session } from 'electron';
 import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { outliveErrors } from '#basics/node/process/outlive-errors.ts';
 import { version } from '#core/version.ts';
 import type { Host } from '#features/contracts.ts';
 import type { Alert } from '#features/health/model/alert.ts';
+import { AppLog } from '#platform/workspace/app-log.ts';
 import { ensureWritableFolder } from '#platform/workspace/folder.ts';
+import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { prepareProcess } from '#platform/workspace/prepare-process.ts';
+import { projectName } from '#platform/workspace/project-folder.ts';
 import { showAlerts } from './alerts.ts';
 import { registerAppScheme, serveAppPages } from './app-protocol.ts';
 import { AppWindows } from './app-windows.ts';
-import { BrowserFallback } from './browser-fallback.ts';
-import { openHost, type DesktopHost } from './desktop-host.ts';
+import { BrowserOffer } from './browser-offer.ts';
 import { endCleanly } from './end-cleanly.ts';
+import { HostProcess, type ConnectedHost } from './host-process.ts';
 import { readLaunchOptions, type LaunchOptions } from './launch-options.ts';
 import { installMenu } from './menu.ts';
+import { showBox } from './message-box.ts';
 import { denyPermissions } from './permissions.ts';
 import { onSleep, stayAwakeForRuns } from './power.ts';
 import { showTray } from './tray.ts';
 
 /**
  * The entry point of the desktop app. It finds the workspace from the launch options, and allows one instance of the
- * app for each workspace. It starts a host, or connects to the host that already runs for this workspace. Then it sets
- * up the `jetlab://app` pages, the permissions, the menu, the tray and the windows.
- *
- * Windows send their requests over IPC. Requests about the window itself are handled in the app, and all others go to
- * the host. If a window fails to show its page, Jetlab opens the same host in the browser.
+ * app for each workspace. It starts the host, and opens a window without waiting for it. A page's requests about its
+ * window are answered here, and all others go on to the host.
  */
 prepareProcess();
 // Ignores write errors on stderr, because the launcher that reads it may exit before the app does.
@@ -39,6 +40,10 @@ const openedEarly = [...options.opened];
 let show = (opened: readonly string[]): void => void openedEarly.push(...opened);
 
 registerAppScheme();
+// Without this id, Windows shows a pinned icon and its window separately.
+if (app.isPackaged) app.setAppUserModelId(APP_ID);
+// Electron would otherwise stop the app at a dialog, or quit it with the cluster.
+outliveErrors((error) => new AppLog(workspaceFiles(options.workspaceDir).hostLog).write('error', String(error.stack)));
 // macOS passes files and links with these events, even before the app is ready. Other systems pass both as arguments.
 app.on('open-file', (event, path) => {
   event.preventDefault();
@@ -53,14 +58,8 @@ app.on('activate', () => show([]));
 void start().catch(failed);
 
 async function start(): Promise<void> {
-  try {
-    ensureWritableFolder(options.desktopDir);
-  } catch (error) {
-    // Reports an unwritable user data folder here. Electron would conclude that another instance has locked the folder,
-    // and exit silently.
-    await app.whenReady();
-    throw error;
-  }
+  // Electron would take an unwritable folder for one that another instance has locked, and exit silently.
+  ensureWritableFolder(options.desktopDir);
   // Electron allows one instance per user data folder. Giving each workspace its own such folder allows one instance
   // per workspace.
   app.setPath('userData', options.desktopDir);
@@ -72,67 +71,79 @@ async function start(): Promise<void> {
 }
 
 async function run(): Promise<void> {
-  const ready = app.whenReady().then(() => true);
-  const isReady = await Promise.race([ready, delay(options.windowTimeoutMs, false)]);
-  // The host is opened before Electron is ready, so that the browser can use it even if Electron never gets ready.
-  const host = await openHost(options);
-  const fallback = new BrowserFallback(options.workspaceDir);
+  const hostProcess = new HostProcess(options);
+  const browser = new BrowserOffer(options.workspaceDir, hostProcess.connected);
+  const connected = hostProcess.connected.catch(failed);
   let windows: AppWindows | null = null;
-  const life = endCleanly({
-    hasHost: host.isOwn,
-    again: options.again,
-    close: async () => {
-      windows?.end();
-      await host.close();
-    },
-  });
+  const life = endCleanly({ again: options.again, close: () => hostProcess.close() });
   const quitWithoutQuestion = (): void => {
     windows?.unsaved.turnOff();
     app.quit();
   };
-  void host.shutdownAsked.then(quitWithoutQuestion);
+  hostProcess.onEnd = (crash) => {
+    if (crash === null) quitWithoutQuestion();
+    else
+      void askToStartAgain(crash).then((isWanted) => void (isWanted ? hostProcess.start().catch(failed) : app.quit()));
+  };
+  // Without a ready Electron, no dialog can ask.
+  const notReady = setTimeout(() => void browser.open('not-ready'), options.windowTimeoutMs);
+  await app.whenReady();
+  clearTimeout(notReady);
+  // Not earlier: Electron sets handlers of its own while it starts, and those would ask about unsaved work.
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, quitWithoutQuestion);
-  if (!isReady) fallback.open('not-ready');
-  await ready;
 
-  const desktop = openDesktop(host, fallback);
+  denyPermissions(session.defaultSession);
+  serveAppPages(options.rendererDir);
+  const desktop = new AppWindows(hostProcess.connected, options, browser);
   windows = desktop;
   show = (opened) => {
     if (life.isEnding) return life.startAgain(opened);
-    desktop.show();
-    for (const what of opened) void desktop.openFile(what);
+    const part = desktop.show();
+    for (const what of opened) void part.openPath(what);
   };
+  installMenu({
+    act: (action) => desktop.runAction(action),
+    actInPage: (id) => desktop.show().open({ kind: 'action', id }),
+    close: () => desktop.closeFocused(),
+  });
   show(openedEarly);
+  onSleep((from, to) => hostProcess.slept(from, to));
+  joinDesktop(await connected, desktop);
 }
 
-/** Sets up everything that needs Electron to be ready. No window is open yet. */
-function openDesktop(host: DesktopHost, fallback: BrowserFallback): AppWindows {
-  denyPermissions(session.defaultSession);
-  serveAppPages(options.rendererDir);
-  // Without this id, Windows shows a pinned icon and its window separately.
-  if (app.isPackaged) app.setAppUserModelId(APP_ID);
+/** Sets up what the app shows outside its windows, and what needs the host. */
+function joinDesktop(connected: ConnectedHost, windows: AppWindows): void {
+  const { host } = connected;
+  windows.useHost(connected);
   // Only Windows needs the scheme registered here. On macOS and Linux the installers do that.
   if (app.isPackaged && process.platform === 'win32') app.setAsDefaultProtocolClient('jetlab');
-
-  const windows = new AppWindows(host, options, fallback);
   // Gives the native parts of the window, such as its buttons, the same light or dark theme as the page.
-  host.host.watch('settings.value', null, ({ theme }) => (nativeTheme.themeSource = theme));
-  installMenu({ act: (action) => windows.runAction(action), close: () => windows.closeFocused() });
-  const openFinding = ({ site, about }: Pick<Alert, 'site' | 'about'>): void => {
-    windows.show();
-    windows.open({ kind: 'finding', site, about });
-  };
-  showAlerts({ host: host.host, open: openFinding });
+  host.watch('settings.value', null, ({ theme }) => (nativeTheme.themeSource = theme));
+  const openFinding = ({ site, about }: Pick<Alert, 'site' | 'about'>): void =>
+    windows.show().open({ kind: 'finding', site, about });
+  showAlerts({ host, open: openFinding });
+  const project = projectName(options.workspaceDir);
   showTray({
-    host: host.host,
+    host,
     icons: options.rendererDir,
-    open: () => windows.show(),
+    name: project === null ? 'Jetlab' : `Jetlab (${project})`,
+    open: () => void windows.show(),
     openFindings: (target) => openFinding({ site: target, about: null }),
   });
-  stayAwakeForRuns(host.host);
-  onSleep((from, to) => host.slept(from, to));
-  describeApp(host.host);
-  return windows;
+  stayAwakeForRuns(host);
+  describeApp(host);
+}
+
+async function askToStartAgain(crash: string): Promise<boolean> {
+  const { response } = await showBox(BrowserWindow.getAllWindows()[0] ?? null, {
+    type: 'error',
+    message: 'The cluster has stopped',
+    detail: `Jetlab's host has ended with ${crash}. Streams on disk are kept. The log is in ${options.workspaceDir}.`,
+    buttons: ['Quit', 'Start again'],
+    defaultId: 1,
+    cancelId: 0,
+  });
+  return response === 1;
 }
 
 /** Fills the system's About panel with the versions, including that of nats-server as soon as it is known. */
@@ -148,11 +159,14 @@ function describeApp(host: Host): void {
   });
 }
 
-/** Shows a startup error in a system dialog, because there is no window yet. */
-function failed(error: unknown): void {
-  const text = isJetlabError(error) ? `${error.message}\n\n${error.help}` : String(error);
-  dialog.showErrorBox('Jetlab cannot start', text);
+/** Shows why Jetlab cannot start, and exits. */
+async function failed(error: unknown): Promise<never> {
+  const detail = isJetlabError(error) ? `${error.message}\n\n${error.help}` : String(error);
+  console.error(`Jetlab cannot start: ${detail}`);
+  await app.whenReady();
+  await showBox(null, { type: 'error', message: 'Jetlab cannot start', detail });
   app.exit(1);
+  return new Promise(() => undefined);
 }
 
 function launchOptionsOrExit(): LaunchOptions {

@@ -45,11 +45,13 @@ test('a design comes with its text, a recording and a case with their path', asy
   await writeFile(design, 'version: 1\n');
   await writeFile(recording, '');
 
-  expect(await readOpened(design)).toEqual({ kind: 'text', name: 'orders.yaml', text: 'version: 1\n' });
+  expect(await readOpened(design)).toEqual({ kind: 'text', path: design, name: 'orders.yaml', text: 'version: 1\n' });
   expect(await readOpened(recording)).toEqual({ kind: 'recording', path: recording });
   await writeFile(join(folder, 'BUG.JETLAB'), '');
   const [opened = ''] = openedArguments(['BUG.JETLAB'], folder);
   expect(await readOpened(opened)).toEqual({ kind: 'file', path: join(folder, 'BUG.JETLAB') });
   await expect(readOpened(join(folder, 'none.yaml'))).rejects.toThrow(/no such file/);
+  expect(await readOpened(folder)).toEqual({ kind: 'folder', path: folder });
+  await writeFile(join(folder, 'photo.png'), '');
   await expect(readOpened(join(folder, 'photo.png'))).rejects.toThrow(/does not know this kind/);
 });

@@ -1,6 +1,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { fileText } from '#basics/text/file-text.ts';
 import type { Opened } from '#features/settings/contract/window.ts';
 
 const LINK = 'jetlab://open/';
@@ -8,6 +9,7 @@ const RECORDING = /\.jetlab-replay$/i;
 const CASE = /\.jetlab$/i;
 /** Matches the files that are opened as text: designs and experiments, which are YAML. */
 const TEXT = /\.ya?ml$/i;
+export const OPENED_EXTENSIONS = ['yaml', 'yml', 'jetlab', 'jetlab-replay'];
 const MAX_BYTES = 20_000_000;
 
 /**
@@ -36,13 +38,14 @@ function withoutUrl(arg: string): string {
   }
 }
 
-/** Reads an opened file or link, for a page. Throws if the file cannot be read. */
+/** Reads an opened file, folder or link, for a page. Throws if the file cannot be read. */
 export async function readOpened(what: string): Promise<Opened> {
   if (what.startsWith(LINK)) return { kind: 'link', path: new URL(what).pathname };
+  const stats = await stat(what);
+  if (stats.isDirectory()) return { kind: 'folder', path: what };
   if (!isKnown(what)) throw new Error('Jetlab does not know this kind of file');
-  const { size } = await stat(what);
   if (RECORDING.test(what)) return { kind: 'recording', path: what };
   if (CASE.test(what)) return { kind: 'file', path: what };
-  if (size > MAX_BYTES) throw new Error(`It is larger than ${MAX_BYTES / 1_000_000} MB`);
-  return { kind: 'text', name: basename(what), text: await readFile(what, 'utf8') };
+  if (stats.size > MAX_BYTES) throw new Error(`It is larger than ${MAX_BYTES / 1_000_000} MB`);
+  return { kind: 'text', path: what, name: basename(what), text: fileText(basename(what), await readFile(what)) };
 }

@@ -1,42 +1,29 @@
 import type { Session, WebContents } from 'electron';
 import { isAppPage } from './app-protocol.ts';
 
-/** The `window.open` name by which a page asks for the audience window of a presentation. */
-const AUDIENCE_NAME = 'jetlab-audience';
-
 /** The permission to write to the clipboard. */
 const COPY = 'clipboard-sanitized-write';
 
-/**
- * Denies every permission except two: writing to the clipboard, and using a file that the user has chosen in a dialog.
- * Allows downloads only of files that the app's own pages have created.
- */
+/** Denies every permission except writing to the clipboard, and all downloads: a page saves through `window.saveAs`. */
 export function denyPermissions(session: Session): void {
   session.setPermissionRequestHandler((_contents, permission, decide) => decide(permission === COPY));
-  session.setPermissionCheckHandler((_contents, permission, origin, { isDirectory }) => {
-    // Chromium runs this check before each use of a file that the user has chosen. Allow reading as well as writing,
-    // because a page can write only to a file that it may read.
-    return permission === COPY || (permission === 'fileSystem' && isDirectory !== true && isAppPage(origin));
-  });
+  session.setPermissionCheckHandler((_contents, permission) => permission === COPY);
   session.setDevicePermissionHandler(() => false);
-  session.on('will-download', (event, item) => {
-    const [, page = ''] = /^blob:(.*)/.exec(item.getURL()) ?? [];
-    if (!isAppPage(page)) event.preventDefault();
-  });
+  session.on('will-download', (event) => event.preventDefault());
 }
 
 /**
- * Keeps a window on the app's own pages: it may not navigate elsewhere, embed webviews or open new windows. A request
- * for the audience window of a presentation calls `openAudience` instead.
+ * Keeps a window on the app's own pages: it may not navigate elsewhere, embed webviews or open windows. If it asks for
+ * a new window with a page of the app, `open` gets the address and the name of that window.
  */
-export function denyNavigation(contents: WebContents, openAudience: () => void): void {
+export function denyNavigation(contents: WebContents, open: (url: string, name: string) => void): void {
   contents.on('will-navigate', (event) => {
     if (!isAppPage(event.url)) event.preventDefault();
   });
   contents.on('will-redirect', (event) => event.preventDefault());
   contents.on('will-attach-webview', (event) => event.preventDefault());
   contents.setWindowOpenHandler(({ url, frameName }) => {
-    if (isAppPage(url) && frameName === AUDIENCE_NAME) openAudience();
+    if (isAppPage(url)) open(url, frameName);
     return { action: 'deny' };
   });
 }

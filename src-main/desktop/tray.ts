@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { app, dialog, Menu, nativeImage, Tray } from 'electron';
+import { app, Menu, nativeImage, Tray } from 'electron';
 import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { LabSummary } from '#broker/cluster/lab/model/lab.ts';
 import type { Host, ValueOf } from '#features/contracts.ts';
 import { formatFinding, isTrouble, formatState } from './format-work.ts';
+import { reasonOf, showBox } from './message-box.ts';
 
 /** The scale factor of the 32 px tray icon. It is 2 on macOS, where an icon in the menu bar is 16 points high. */
 const SCALE = process.platform === 'darwin' ? 2 : 1;
@@ -19,6 +20,8 @@ const SCALE = process.platform === 'darwin' ? 2 : 1;
 export function showTray(options: {
   host: Host;
   icons: string;
+  /** The name of the app with that of its project. */
+  name: string;
   open: () => void;
   openFindings: (target: ConnectionId | null) => void;
 }): void {
@@ -29,9 +32,7 @@ export function showTray(options: {
   const run = (command: 'lab.start' | 'lab.stop') => () =>
     void options.host
       .call(command, null)
-      .catch((error: unknown) =>
-        dialog.showMessageBox({ type: 'warning', message: error instanceof Error ? error.message : String(error) }),
-      );
+      .catch((error: unknown) => showBox(null, { type: 'warning', message: reasonOf(error) }));
   // A click on the icon opens the window, except on macOS, where a click opens the menu.
   if (process.platform !== 'darwin') tray.on('click', options.open);
   let summary: LabSummary | null = null;
@@ -42,7 +43,7 @@ export function showTray(options: {
     const findings = reported.filter(({ site }) => site !== null || !isOff);
     const words = [formatState(summary), ...formatFinding(findings)].join(', ');
     tray.setImage(isTrouble(summary) || findings.length > 0 ? trouble : well);
-    tray.setToolTip(`Jetlab: ${words}`);
+    tray.setToolTip(`${options.name}: ${words}`);
     // Builds a new menu each time, because on Linux a menu cannot be changed once it is set.
     tray.setContextMenu(
       Menu.buildFromTemplate([
@@ -51,12 +52,12 @@ export function showTray(options: {
           label,
           click: () => options.openFindings(findings[0]?.site ?? null),
         })),
-        { label: 'Open Jetlab', click: options.open },
+        { label: `Open ${options.name}`, click: options.open },
         isOff
           ? { label: 'Start cluster', click: run('lab.start') }
           : { label: 'Stop cluster', enabled: summary.phase !== 'stopping', click: run('lab.stop') },
         { type: 'separator' },
-        { label: 'Quit Jetlab', click: () => app.quit() },
+        { label: `Quit ${options.name}`, click: () => app.quit() },
       ]),
     );
   };

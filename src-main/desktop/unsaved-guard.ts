@@ -1,5 +1,6 @@
-import { app, dialog, type BrowserWindow } from 'electron';
+import { app, type BrowserWindow } from 'electron';
 import type { UnsavedWork } from '#features/settings/contract/window.ts';
+import { showBox } from './message-box.ts';
 
 const MAX_LISTED = 8;
 
@@ -72,14 +73,13 @@ export class UnsavedGuard {
     try {
       // Shows the window first, because the tray can ask to quit while the window is minimized.
       window.show();
-      const { response } = await dialog.showMessageBox(window, {
+      const { response } = await showBox(window, {
         type: 'warning',
         message: 'Discard what is not saved?',
         detail: [...names, ...more].join('\n'),
         buttons: [discard, 'Cancel'],
         defaultId: 1,
         cancelId: 1,
-        noLink: true,
       });
       return response === 0;
     } finally {

@@ -1,13 +1,17 @@
 import { BrowserWindow, nativeTheme } from 'electron';
+import { showEditMenus } from './edit-menu.ts';
 import { denyNavigation } from './permissions.ts';
-import { readWindowState, writeWindowState } from './window-state.ts';
+import { readWindowState, stateBeside, writeWindowState } from './window-state.ts';
+import { zoom } from './zoom.ts';
 
 const TOP_BAR_HEIGHT = 43;
-/** The maximum number of reloads of a crashed page per minute. After a further crash, the page is not reloaded. */
-const RELOADS_PER_MINUTE = 3;
 
 interface WindowOptions {
-  preload: string;
+  /** `null` for a page that does not talk to the host. */
+  preload: string | null;
+  title: string;
+  /** The window beside which this one opens, instead of at its saved position. */
+  beside: BrowserWindow | null;
   stateFile: string;
   icon: string;
   /**
@@ -15,13 +19,13 @@ interface WindowOptions {
    * title bar. A page without a top bar needs the native one, or the user could not move the window.
    */
   titleBar: 'page' | 'system';
-  /** Called when a page asks for the audience window, which follows the presenter's window. */
-  openAudience: () => void;
+  /** Called when the page asks for a new window. */
+  open: (url: string, name: string) => void;
 }
 
 /** Opens a sandboxed, isolated window at its last saved position. The window can show only the app's own pages. */
 export function openWindow(options: WindowOptions): BrowserWindow {
-  const state = readWindowState(options.stateFile);
+  const state = options.beside ? stateBeside(options.beside.getNormalBounds()) : readWindowState(options.stateFile);
   const window = new BrowserWindow({
     width: state.width,
     height: state.height,
@@ -29,12 +33,14 @@ export function openWindow(options: WindowOptions): BrowserWindow {
     minWidth: 1024,
     minHeight: 700,
     show: false,
-    title: 'Jetlab',
+    title: options.title,
     icon: options.icon,
     backgroundColor: nativeTheme.shouldUseDarkColors ? '#0d1011' : '#eceeed',
-    ...(options.titleBar === 'page' ? { titleBarStyle: 'hidden', titleBarOverlay: overlayColours() } : {}),
+    ...(options.titleBar === 'page'
+      ? { titleBarStyle: 'hidden', titleBarOverlay: overlayColours() }
+      : { autoHideMenuBar: true }),
     webPreferences: {
-      preload: options.preload,
+      ...(options.preload === null ? {} : { preload: options.preload }),
       contextIsolation: true,
       sandbox: true,
       nodeIntegration: false,
@@ -58,27 +64,16 @@ export function openWindow(options: WindowOptions): BrowserWindow {
   if (options.titleBar === 'page') nativeTheme.on('updated', followTheme);
   window.once('closed', () => nativeTheme.off('updated', followTheme));
 
-  denyNavigation(window.webContents, options.openAudience);
-  reloadAfterCrash(window);
+  denyNavigation(window.webContents, options.open);
+  showEditMenus(window);
+  // After Back, Chromium reports no new title, because that entry of the history has it already.
+  window.webContents.on('did-navigate-in-page', () => window.setTitle(window.webContents.getTitle()));
+  window.webContents.on('zoom-changed', (_event, direction) => zoom(window.webContents, direction));
   return window;
 }
 
-/** Reloads a page that has crashed. Saved data is not affected, because the host keeps it. */
-function reloadAfterCrash(window: BrowserWindow): void {
-  const crashes: number[] = [];
-  window.webContents.on('render-process-gone', (_event, details) => {
-    if (details.reason === 'clean-exit' || window.isDestroyed()) return;
-    const now = Date.now();
-    crashes.push(now);
-    const recent = crashes.filter((at) => now - at < 60_000);
-    if (recent.length > RELOADS_PER_MINUTE) return;
-    // Deferred, because Chromium is still tearing down the old page during this event.
-    setImmediate(() => window.isDestroyed() || window.webContents.reload());
-  });
-}
-
+/** The buttons have no ground of their own, so that a dialog's backdrop darkens it with the rest of the top bar. */
 function overlayColours(): Electron.TitleBarOverlayOptions {
-  return nativeTheme.shouldUseDarkColors
-    ? { color: '#0d1011', symbolColor: '#b5c0c2', height: TOP_BAR_HEIGHT }
-    : { color: '#eceeed', symbolColor: '#424d50', height: TOP_BAR_HEIGHT };
+  const [color, symbolColor] = nativeTheme.shouldUseDarkColors ? ['#0d101100', '#b5c0c2'] : ['#eceeed00', '#424d50'];
+  return { color, symbolColor, height: TOP_BAR_HEIGHT };
 }

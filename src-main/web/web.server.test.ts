@@ -110,7 +110,7 @@ test('serves the app after its terminal was closed, and ends all servers on SIGT
   expect(url.hash).toBe(`#token=${readRunFile(join(place.path, 'run.json'))?.token}`);
   expect(await client.call('app.info', null)).toMatchObject({
     host: 'web',
-    attached: true,
+    project: null,
     pid: host.process.pid,
     workspace: place.path,
   });

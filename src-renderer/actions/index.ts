@@ -2,7 +2,7 @@
 export { actionNamed, availability, defineAction, type Action, type ActionTools } from './action.ts';
 export { ActionButton } from './ActionButton.tsx';
 export { ActionMenu } from './ActionMenu.tsx';
-export { copyCommand } from './copy-command.ts';
+export { copyAction, copyCommand } from './copy-command.ts';
 export { isApple, matches, shownKeys } from './keys.ts';
 export { KeyTable } from './KeyTable.tsx';
 export { confirmStop } from './lab/confirm-stop.tsx';
@@ -17,6 +17,9 @@ export {
   type Offer,
   type OfferSource,
 } from './registry.ts';
-export { runAction } from './run-action.ts';
+export { contextMenu, ContextMenus } from './ContextMenus.tsx';
+export { runAction, runNamed } from './run-action.ts';
 export { toastRefusal } from './toast-refusal.ts';
-export { menuEntry, useActionTools, useAvailability, useToolsNow } from './use-action.ts';
+export { menuEntry } from './menu-entry.tsx';
+export { useActionTools, useAvailability, useToolsNow } from './use-action.ts';
+export { showTrace } from './show-trace.ts';

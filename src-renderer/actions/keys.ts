@@ -40,5 +40,7 @@ export function shownKeys(keys: string, apple = isApple): string {
   return keys
     .split('+')
     .map((part) => (part === 'Mod' ? (apple ? '⌘' : 'Ctrl') : part === 'Shift' && apple ? '⇧' : part))
-    .join(' ');
+    .join(' ')
+    .replace('ArrowLeft', '←')
+    .replace('ArrowRight', '→');
 }

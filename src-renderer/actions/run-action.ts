@@ -1,5 +1,5 @@
 import { toast } from '#renderer/ui/toasts.ts';
-import { availability, type Action, type ActionTools } from './action.ts';
+import { actionNamed, availability, type Action, type ActionTools } from './action.ts';
 import { toastRefusal } from './toast-refusal.ts';
 
 /**
@@ -18,4 +18,10 @@ export async function runAction<C>(action: Action<C>, context: C, tools: ActionT
     toastRefusal(error, action.id);
     throw error;
   }
+}
+
+/** Runs the action of this id, which needs no context. A refusal is shown, and not thrown. */
+export function runNamed(id: string, tools: ActionTools): void {
+  const action = actionNamed(id) as Action | undefined;
+  if (action) runAction(action, null, tools).catch(() => {});
 }

@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
-import { KeyTable } from '#renderer/actions/index.ts';
+import { ContextMenus, KeyTable } from '#renderer/actions/index.ts';
 import { LabOnly, TargetNotice } from '#renderer/features/connection/index.ts';
 import { FaultsSet, useFaultAnnouncements } from '#renderer/features/fault/index.ts';
 import { BrowserAlerts } from '#renderer/features/health/index.ts';
@@ -7,7 +7,7 @@ import { PublishDock } from '#renderer/features/message/publish/index.ts';
 import { OPTIONAL_FEATURES } from '#renderer/features/optional.ts';
 import { MomentGate, RecordingsButton, Transport } from '#renderer/features/recording/index.ts';
 import { TimelineDock } from '#renderer/features/timeline/index.ts';
-import { HostProvider, useConnection, useLiveHost, useTopic } from '#renderer/host/index.ts';
+import { HostProvider, useAnswer, useConnection, useLiveHost, useTopic } from '#renderer/host/index.ts';
 import { closeDialog, useDialogs } from '#renderer/state/dialogs.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { isAudience } from '#renderer/state/presenter.ts';
@@ -23,6 +23,7 @@ import { BarExtras } from '#renderer/ui/ScreenBar.tsx';
 import { ToastRegion } from '#renderer/ui/Toast.tsx';
 import { ConnectionBanner } from './ConnectionBanner.tsx';
 import { ErrorBoundary } from './ErrorBoundary.tsx';
+import { useLastScreen } from './last-screen.ts';
 import { OpenedFiles } from './OpenedFiles.tsx';
 import { Palette } from './palette/Palette.tsx';
 import { Rail } from './Rail.tsx';
@@ -34,6 +35,7 @@ import { TopBar } from './TopBar.tsx';
 import { useGlobalKeys } from './use-global-keys.ts';
 import { useLabAnnouncements } from './use-lab-announcements.ts';
 import { usePageReport } from './use-page-report.ts';
+import { useSaveDialog } from './use-save-dialog.ts';
 import { useUnsavedGuard } from './use-unsaved-guard.ts';
 
 /** The indicator of active faults, which the toolbar of every screen shows. */
@@ -51,7 +53,8 @@ export function Shell() {
   const connection = useConnection();
   const settings = useTopic('settings.value', null);
   const target = useTopic('site.state', null);
-  const label = target?.kind === 'remote' ? target.connection.label : null;
+  const project = useAnswer('app.info', null).answer?.project;
+  const label = target?.kind === 'remote' ? target.connection.label : project;
   const path = usePath();
   const screen = screenOf(partsOf(path));
   const main = useRef<HTMLElement>(null);
@@ -64,8 +67,10 @@ export function Shell() {
   useScreenFocus();
   usePageReport(live);
   useUnsavedGuard(live);
+  useLastScreen(path);
+  useSaveDialog(live);
   useEffect(() => {
-    document.title = [screen.title, label, 'Jetlab'].filter(Boolean).join(' · ');
+    document.title = [isAudience ? 'Audience' : screen.title, label, 'Jetlab'].filter(Boolean).join(' · ');
   }, [screen, label]);
 
   if (connection.at === 'refused') return <Refused reason={connection.reason} />;
@@ -113,6 +118,7 @@ export function Shell() {
       <Palette />
       <ShortcutSheet />
       <DialogHost />
+      <ContextMenus />
       <HostProvider host={live}>
         <Announcements />
         <BrowserAlerts />

@@ -1,7 +1,5 @@
-import { desktopMenu, openLogs } from '#renderer/actions/desktop/index.ts';
 import { isApple, menuEntry, runAction, shownKeys, useActionTools, useToolsNow } from '#renderer/actions/index.ts';
 import { NetworkChip } from '#renderer/features/listener/index.ts';
-import { showDiagnostics } from '#renderer/features/settings/index.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { currentTarget } from '#renderer/state/route.ts';
 import { useView } from '#renderer/state/view.ts';
@@ -11,8 +9,10 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Keys } from '#renderer/ui/Kbd.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';
+import { appMenu } from './app-menu.tsx';
 import { ConnectionSwitcher } from './ConnectionSwitcher.tsx';
 import { HealthPill } from './HealthPill.tsx';
+import { HistoryButtons } from './History.tsx';
 import styles from './TopBar.module.css';
 import { toggleProjector, toggleTheme } from './window-actions.ts';
 
@@ -35,6 +35,11 @@ export function TopBar() {
         {currentTarget() === null && <HealthPill />}
         {currentTarget() === null && <NetworkChip />}
       </div>
+      {window.jetlab && (
+        <span className={styles.history}>
+          <HistoryButtons />
+        </span>
+      )}
       <button
         type="button"
         className={styles.search}
@@ -74,10 +79,11 @@ function AppMenu() {
   const tools = useActionTools();
   const { desktop } = tools.world;
   if (!desktop || desktop.hasMenu) return null;
-  const groups = desktopMenu.map((actions) => ({
-    entries: (actions.includes(openLogs) ? [...actions, showDiagnostics] : actions).map((action) => ({
+  const groups = appMenu.map(({ actions, ...group }) => ({
+    ...group,
+    entries: actions.map((action) => ({
       ...menuEntry(action, null, tools),
-      ...(action.detail && { detail: action.detail(null, tools.world) }),
+      ...(action.id === 'window.quit' && action.detail && { detail: action.detail(null, tools.world) }),
     })),
   }));
   return (

@@ -1,4 +1,3 @@
-import { desktopOffers } from '#renderer/actions/desktop/index.ts';
 import { offer, registerKeyGroups, registerKeys, registerOffers, type Offer } from '#renderer/actions/index.ts';
 import { labOffers } from '#renderer/actions/lab/index.ts';
 import { failoverOffers } from '#renderer/features/cluster/failover/index.ts';
@@ -25,6 +24,8 @@ import { newStream, streamOffers } from '#renderer/features/stream/index.ts';
 import { timelineOffers } from '#renderer/features/timeline/index.ts';
 import { fillSlots } from '#renderer/state/slots.tsx';
 import type { World } from '#renderer/state/world.ts';
+import { appMenuOffers } from './app-menu.tsx';
+import { historyActions } from './History.tsx';
 import {
   followSystemTheme,
   goToLists,
@@ -67,12 +68,13 @@ export function registerActions(): void {
   registerOffers(objectOffers);
   for (const { offersAboutWindow = [] } of OPTIONAL_FEATURES) offersAboutWindow.forEach(registerOffers);
   registerOffers(windowOffers);
-  registerOffers(desktopOffers);
+  registerOffers(appMenuOffers);
   registerOffers(timelineOffers);
   registerOffers(replayOffers);
   registerKeys(
     openPalette,
     ...goToScreens,
+    ...historyActions,
     toggleTimeline,
     toggleInspector,
     showRaftLogs,

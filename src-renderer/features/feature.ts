@@ -53,6 +53,14 @@ interface LabListProps {
   selected: string | null;
 }
 
+/** A folder or a file that the user has opened before. */
+export interface Recent {
+  icon: IconName;
+  name: string;
+  path: string;
+  open(): Promise<void> | void;
+}
+
 /**
  * What a feature adds to the window, such as screens, palette entries and shortcuts. The app shell collects these from
  * all features in order, and never refers to a specific feature.
@@ -79,7 +87,14 @@ export interface WindowFeature {
    * Handles a text file that the user opens from the operating system. The file goes to the first feature whose
    * `claims` returns true, else to the feature that has no `claims`.
    */
-  opens?: { claims?(text: string): boolean; open(host: HostClient, name: string, text: string): Promise<void> };
+  opens?: {
+    claims?(text: string): boolean;
+    open(host: HostClient, file: { path: string; name: string; text: string }): Promise<void>;
+  };
+  /** Handles a folder that the user has chosen in the system's dialog. With `null`, it asks for one in the page. */
+  opensFolder?: (host: HostClient, path: string | null) => Promise<void>;
+  /** The feature's rows of Open recent. */
+  recent?: (host: HostClient) => Promise<Recent[]>;
   /**
    * Handles a file with this extension that the user opens from the operating system. `open` gets the file's path, not
    * its text.

@@ -4,10 +4,15 @@ import { bridgeTransport } from './bridge-transport.ts';
 import type { Connection } from './transport.ts';
 
 test('reports that the connection to the lab of another process is lost, and when it is back', () => {
-  let say: (frame: HostFrame) => void = () => {};
+  let deliver: (text: string) => void = () => {};
+  const say = (frame: HostFrame) => deliver(JSON.stringify(frame));
   const connections: Connection['at'][] = [];
   const frames: HostFrame[] = [];
-  const bridge = { platform: 'linux', send: () => {}, onFrame: (notify: typeof say) => ((say = notify), () => {}) };
+  const bridge = {
+    platform: 'linux',
+    send: () => {},
+    onFrame: (notify: typeof deliver) => ((deliver = notify), () => {}),
+  };
   bridgeTransport(bridge).open({
     onConnection: ({ at }) => connections.push(at),
     onFrame: (frame) => frames.push(frame),

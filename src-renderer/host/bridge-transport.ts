@@ -5,8 +5,8 @@ import type { Transport } from './transport.ts';
 export interface JetlabBridge {
   platform: string;
   send(frame: ClientFrame): void;
-  /** Subscribes to the frames from the host. Returns a function that unsubscribes. */
-  onFrame(callback: (frame: HostFrame) => void): () => void;
+  /** Subscribes to the frames from the host, as JSON. Returns a function that unsubscribes. */
+  onFrame(callback: (text: string) => void): () => void;
 }
 
 declare global {
@@ -16,13 +16,14 @@ declare global {
 }
 
 /**
- * The transport over Electron's IPC. It is normally open for the window's whole life. The connection is lost only if
- * the lab runs in another process and that process exits.
+ * The transport over Electron's IPC. What the page sends before the host has started waits in the app. The
+ * connection is lost only if the host exits.
  */
 export function bridgeTransport(bridge: JetlabBridge): Transport {
   return {
     open(listener) {
-      bridge.onFrame((frame) => {
+      bridge.onFrame((text) => {
+        const frame = JSON.parse(text) as HostFrame;
         const now = Date.now();
         if (frame.t !== 'reach') listener.onFrame(frame);
         else

@@ -1,5 +1,5 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent, type MouseEventHandler, type ReactNode } from 'react';
 import { UNKNOWN } from '#basics/text/bytes.ts';
 import { cx } from './cx.ts';
 import styles from './DataTable.module.css';
@@ -53,6 +53,8 @@ interface DataTableProps<T> {
   onSort: (sort: Sort) => void;
   /** Renders a row's buttons. They are visible while the row is hovered, focused or selected. */
   rowActions?: (row: T) => ReactNode;
+  /** Returns the `onContextMenu` of a row. */
+  rowMenu?: (row: T) => MouseEventHandler | undefined;
   rowHeight?: number;
   /** Shown below the head if there are no rows. */
   empty?: ReactNode;
@@ -76,6 +78,7 @@ export function DataTable<T>({
   sort,
   onSort,
   rowActions,
+  rowMenu,
   rowHeight = 28,
   empty,
   'data-point': point,
@@ -167,6 +170,7 @@ export function DataTable<T>({
                 style={{ ...tracks, height: rowHeight, transform: `translateY(${item.start}px)` }}
                 onClick={() => (onOpen ?? onSelect)(key)}
                 {...(onEnter ? { onDoubleClick: () => onEnter(key) } : {})}
+                onContextMenu={(event) => rowMenu?.(row)?.(event)}
                 onFocus={() => setTabIndexAt(item.index)}
               >
                 {columns.map((column) => (

@@ -1,5 +1,5 @@
-import { announce } from './announcer.ts';
-import { saveBlob } from './save-blob.ts';
+import { saveFile } from './save-file.ts';
+import { toast } from './toasts.ts';
 
 const MAX_PIXELS = 16_000;
 
@@ -11,11 +11,11 @@ export async function savePng(fileName: string, svg: string): Promise<void> {
   });
 }
 
-/** Saves the image that `create` returns as a file, and announces success or failure to screen readers. */
+/** Saves the image that `create` returns as a file. */
 export async function saveImage(fileName: string, create: () => Promise<Blob | null>): Promise<void> {
   const blob = await create().catch(() => null);
-  if (blob) saveBlob(fileName, blob);
-  announce(blob ? `Saved ${fileName}` : 'Jetlab could not create the picture.');
+  if (blob) await saveFile(fileName, blob);
+  else toast({ tone: 'down', icon: 'error', title: 'Jetlab could not create the picture' });
 }
 
 /** Draws an SVG onto a canvas. Rejects if the browser cannot draw it. */

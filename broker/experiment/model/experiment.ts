@@ -171,6 +171,8 @@ export type LabNeed = z.infer<typeof LabNeed>;
 export const ExperimentEntry = z.object({
   file: ExperimentFileName,
   from: z.enum(['catalogue', 'workspace']),
+  /** Set for a file that was opened in place. */
+  path: z.string().optional(),
   /** The name of the experiment, or the file name if the file is not readable. */
   name: z.string(),
   hypothesis: z.string(),

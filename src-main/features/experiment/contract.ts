@@ -28,6 +28,12 @@ export const experiment = {
     input: z.object({ file: ExperimentFileName, text }),
     output: z.array(FileProblem),
   }),
+  /** Opens a file in place: from now on the experiment of this name is read from it, and saved to it. */
+  'experiment.open': command({
+    effect: 'local',
+    input: z.object({ path: z.string().regex(/\.ya?ml$/i) }),
+    output: z.object({ file: ExperimentFileName }),
+  }),
   'experiment.remove': command({ effect: 'local', input: z.object({ file: ExperimentFileName }), output: z.null() }),
   /** Checks the text of an experiment file, and returns its errors in the order of the text; empty if it is valid. */
   'experiment.check': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),

@@ -103,7 +103,11 @@ export const object = {
    */
   'object.save': command({
     effect: 'read',
-    input: target.extend({ directory: z.string().nullable(), fileName: z.string().nullable() }),
+    input: target.extend({
+      directory: z.string().nullable(),
+      fileName: z.string().nullable(),
+      replaces: z.boolean().optional(),
+    }),
     output: transfer,
   }),
   'object.exportBucket': command({

@@ -91,7 +91,11 @@ export const recording = {
   /** Writes the recording to one file. `path` null means the downloads folder. Never overwrites a file. */
   'recording.save': command({
     effect: 'local',
-    input: z.object({ recording: RecordingId, path: z.string().min(1).max(4_096).nullable() }),
+    input: z.object({
+      recording: RecordingId,
+      path: z.string().min(1).max(4_096).nullable(),
+      replaces: z.boolean().optional(),
+    }),
     output: z.object({ path: z.string(), bytes: z.number() }),
   }),
   /**

@@ -99,26 +99,12 @@ function reconnecting(first: LoopbackSocket, connect: () => Promise<LoopbackSock
 
   adopt(first);
   return {
-    ...attached(wire.hostOf(null)),
-    hostOf: (target) => attached(wire.hostOf(target)),
+    ...wire.hostOf(null),
+    hostOf: (target) => wire.hostOf(target),
     onConnection: (listener) => listeners.on(listener),
     close() {
       isClosed = true;
       line.close();
-    },
-  };
-}
-
-/**
- * Wraps a host so that `app.info` reports `attached: true`. The host itself cannot know that this client belongs to
- * another process.
- */
-function attached(host: Host): Host {
-  return {
-    ...host,
-    async call(name, input) {
-      const output = await host.call(name, input);
-      return name === 'app.info' ? Object.assign({}, output, { attached: true }) : output;
     },
   };
 }

@@ -3,7 +3,7 @@ import { commandError } from '#basics/errors/command-errors.ts';
 import type { JetlabError } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { ConnectionId } from '#basics/nats/connection.ts';
-import { contract, type Host } from '#features/contracts.ts';
+import type { Host } from '#features/contracts.ts';
 import type { Batch } from '../protocol/contract.ts';
 import { ClientFrame, type HostFrame } from '../protocol/wire.ts';
 import { limits } from './limits.ts';
@@ -48,6 +48,7 @@ export function serveConnection(options: {
   host: Host;
   /** Returns the API for a connection to servers outside the lab. */
   hostOf?: (target: ConnectionId) => Host;
+  isFeed: (name: string) => boolean;
   ownsWork?: boolean;
   send: (frame: HostFrame) => void;
   isCongested?: () => boolean;
@@ -112,7 +113,7 @@ export function serveConnection(options: {
     try {
       const host = hostOf(site);
       const onRefused: OnRefused = (error) => refuse(id, error, name);
-      const stop = isFeed(name)
+      const stop = options.isFeed(name)
         ? host.follow(name, params, (batch, restarted) => sink.batch(batch, restarted), onRefused)
         : host.watch(name, params, (value) => sink.value(value), onRefused);
       watches.set(id, { stop, outlet: sink });
@@ -167,8 +168,4 @@ export function serveConnection(options: {
       gone.abort();
     },
   };
-}
-
-function isFeed(name: string): boolean {
-  return Object.hasOwn(contract, name) && contract[name as keyof typeof contract].kind === 'feed';
 }

@@ -3,7 +3,7 @@ import type { Duplex } from 'node:stream';
 import { WebSocketServer, type WebSocket } from 'ws';
 import type { ConnectionId } from '#basics/nats/connection.ts';
 import type { Actor } from '#broker/cluster/lab/model/node.ts';
-import type { Host } from '#features/contracts.ts';
+import { contract, type Host } from '#features/contracts.ts';
 import { PieceReader } from '../protocol/long-frame.ts';
 import { ClientFrame, type HostFrame } from '../protocol/wire.ts';
 import { SOCKET_PATH } from '../workspace/run-file.ts';
@@ -134,6 +134,7 @@ function converse(socket: WebSocket, options: SocketServerOptions, redeem: (pass
     connection = serveConnection({
       host: options.hostFor(as ?? 'app'),
       hostOf: (target) => options.hostFor(as ?? 'app', target),
+      isFeed: (name) => Object.hasOwn(contract, name) && contract[name as keyof typeof contract].kind === 'feed',
       ownsWork,
       send,
       isCongested: () => socket.bufferedAmount > limits.congestedBytes,

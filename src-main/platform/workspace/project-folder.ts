@@ -157,6 +157,12 @@ export function linkedProject(workspace: string): string | null {
   }
 }
 
+/** The name of the folder of a workspace's project; `null` if it has none. */
+export function projectName(workspace: string): string | null {
+  const file = linkedProject(workspace);
+  return file === null ? null : basename(dirname(file));
+}
+
 /**
  * Returns the folders that a project without a lab may have been renamed or moved from: those of projects whose file is
  * gone, and that have the same parent or the same name.

@@ -1,15 +1,12 @@
 import type { WindowAction } from '#features/settings/contract/window.ts';
-import type { World } from '#renderer/state/world.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { defineAction, type Action } from '../action.ts';
-import { offer } from '../offer.ts';
-import type { Offer } from '../registry.ts';
 
 /**
  * Defines an action that only the desktop app has. The app's native menu handles the shortcut, so the page does not
  * listen for it.
  */
-function inWindow(operation: WindowAction, icon: IconName, title: string, extras: Partial<Action> = {}): Action {
+export function inWindow(operation: WindowAction, icon: IconName, title: string, extras: Partial<Action> = {}): Action {
   return defineAction({
     id: `window.${operation}`,
     icon,
@@ -24,29 +21,21 @@ function inWindow(operation: WindowAction, icon: IconName, title: string, extras
 
 export const openLogs = inWindow('open-logs', 'folder', 'Open logs folder');
 
-/** The actions in the desktop app's menu, in groups. They are not available in a browser. */
-export const desktopMenu: readonly (readonly Action[])[] = [
-  [inWindow('new-window', 'plus', 'New window', { keys: 'Mod+N' })],
-  [
-    inWindow('zoom-in', 'search', 'Zoom in', { keys: 'Mod+Plus' }),
-    inWindow('zoom-out', 'minus', 'Zoom out', { keys: 'Mod+-' }),
-    inWindow('zoom-reset', 'target', 'Actual size', { keys: 'Mod+0' }),
-    inWindow('full-screen', 'projector', 'Full screen', { keys: 'F11' }),
-  ],
-  [
-    inWindow('reload', 'restart', 'Reload the window', { keys: 'Mod+R' }),
-    inWindow('developer-tools', 'terminal', 'Developer tools', { keys: 'Mod+Shift+I' }),
-    openLogs,
-  ],
-  [
-    inWindow('about', 'info', 'About Jetlab'),
-    inWindow('quit', 'power', 'Quit Jetlab', {
-      keys: 'Mod+Q',
-      detail: (_, { desktop }) => (desktop?.endsCluster ? 'the cluster stops' : 'the cluster keeps running'),
-    }),
-  ],
+export const newWindow = inWindow('new-window', 'plus', 'New window', { keys: 'Mod+N' });
+export const openFile = inWindow('open-file', 'file', 'Open file …', { keys: 'Mod+O' });
+
+export const viewActions = [
+  inWindow('zoom-in', 'search', 'Zoom in', { keys: 'Mod+Plus' }),
+  inWindow('zoom-out', 'minus', 'Zoom out', { keys: 'Mod+-' }),
+  inWindow('zoom-reset', 'target', 'Actual size', { keys: 'Mod+0' }),
+  inWindow('full-screen', 'projector', 'Full screen', { keys: 'F11' }),
+  inWindow('reload', 'restart', 'Reload the window', { keys: 'Mod+R' }),
+  inWindow('developer-tools', 'terminal', 'Developer tools', { keys: 'Mod+Shift+I' }),
 ];
 
-export function desktopOffers(world: World): Offer[] {
-  return desktopMenu.flat().flatMap((action) => offer(action, null, world, { words: 'window app' }));
-}
+export const about = inWindow('about', 'info', 'About Jetlab');
+
+export const quit = inWindow('quit', 'power', 'Quit Jetlab', {
+  keys: 'Mod+Q',
+  detail: (_, { desktop }) => (desktop?.endsCluster ? 'the cluster stops' : 'the cluster keeps running'),
+});

@@ -10,7 +10,7 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { Plate } from '#renderer/ui/Plate.tsx';
 import { describeNode, viewNode, type NodeView } from './node-view.ts';
 import styles from './NodeCard.module.css';
-import { NodeMenu } from './NodeMenu.tsx';
+import { nodeContextMenu, NodeMenu } from './NodeMenu.tsx';
 import { NodeMetrics } from './NodeMetrics.tsx';
 import { NodeRoles } from './NodeRoles.tsx';
 import { NodeStrip } from './NodeStrip.tsx';
@@ -73,6 +73,7 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
         style={isRoom ? { height: box.height } : undefined}
         {...nodeMark(node.name)}
         onClick={choose}
+        onContextMenu={nodeContextMenu(node.name)}
         onKeyDown={(event) => {
           if (event.target !== event.currentTarget || (event.key !== 'Enter' && event.key !== ' ')) return;
           event.preventDefault();

@@ -1,6 +1,14 @@
 import { memo } from 'react';
-import { ActionMenu, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
-import { restartNode, startNode } from '#renderer/actions/lab/index.ts';
+import { ActionMenu, contextMenu, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
+import {
+  killNode,
+  lameDuckNode,
+  pauseNode,
+  restartNode,
+  resumeNode,
+  startNode,
+  stopNode,
+} from '#renderer/actions/lab/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
 import { blackHoleNode, isolateNode, rejoinNode } from '#renderer/features/fault/index.ts';
 import { addNode, evacuateNode, removeNode, replaceNode } from '#renderer/features/member/index.ts';
@@ -36,6 +44,17 @@ export const NodeMenu = memo(function NodeMenu({ node }: { node: string }) {
     </span>
   );
 });
+
+/** The buttons of a node's card, and then its menu. */
+export const nodeContextMenu = (node: string) =>
+  contextMenu(`Actions of ${node}`, (tools) => [
+    {
+      entries: [pauseNode, resumeNode, stopNode, lameDuckNode, killNode]
+        .map((action) => menuEntry(action, { node }, tools))
+        .filter(({ isDisabled }) => !isDisabled),
+    },
+    ...groupsOf(node, tools),
+  ]);
 
 function groupsOf(node: string, tools: ActionTools): MenuGroup[] {
   const viewEntries: MenuEntry[] = views.map(({ tab, label, icon }) => ({

@@ -9,7 +9,7 @@ import { CodeEditor } from '#renderer/ui/code-editor/CodeEditor.tsx';
 import { copyText } from '#renderer/ui/copy-text.ts';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { Select } from '#renderer/ui/Select.tsx';
 
 const TARGETS = [
@@ -58,7 +58,7 @@ function ProductionDialog({ onClose }: { onClose: () => void }) {
             variant="primary"
             icon="download"
             isDisabled={!file}
-            onPress={() => file && saveText(name, file.text)}
+            onPress={() => file && void saveFile(name, file.text)}
           >
             Save {name}
           </Button>

@@ -6,6 +6,7 @@ import { FromDesign } from './start/FromDesign.tsx';
 
 /** The feature that plans subjects and streams in a document. */
 export const design: WindowFeature = {
+  recent: async (host) => (await import('./document/design-files.ts')).recentDesigns(host),
   screens: [
     {
       path: 'designer',

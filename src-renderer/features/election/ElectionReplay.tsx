@@ -9,8 +9,8 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { saveImage, savePng } from '#renderer/ui/save-image.ts';
-import { saveText } from '#renderer/ui/save-text.ts';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { clockMs, exactLength } from '#renderer/ui/times.ts';
 import { ElectionDrawing } from './ElectionDrawing.tsx';
@@ -92,7 +92,7 @@ function Replay({ election, label }: { election: Election; label: string }) {
                       id: 'svg',
                       label: 'Picture (SVG)',
                       detail: 'all steps',
-                      onSelect: () => saveText(`${fileName}.svg`, electionDiagram(election, label)),
+                      onSelect: () => void saveFile(`${fileName}.svg`, electionDiagram(election, label)),
                     },
                   ],
                 },

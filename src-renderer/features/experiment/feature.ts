@@ -1,7 +1,7 @@
 import type { LabList, WindowFeature } from '#renderer/features/feature.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 import { experimentOffers } from './experiment-actions.tsx';
-import { isExperimentText, openExperimentText } from './open-text.ts';
+import { isExperimentText, openExperimentText, recentExperiments } from './open-text.ts';
 import { RunsMenu } from './RunsMenu.tsx';
 
 const screen: LabList['screen'] = lazyPart(async () => (await import('./ExperimentsScreen.tsx')).ExperimentsScreen);
@@ -26,5 +26,6 @@ export const experiment: WindowFeature = {
   ],
   offers: [experimentOffers],
   opens: { claims: isExperimentText, open: openExperimentText },
+  recent: recentExperiments,
   slots: { 'recordings.open': RunsMenu },
 };

@@ -6,6 +6,9 @@ import { useDrafts } from './drafts.ts';
 
 const CHECK_AFTER_MS = 250;
 
+/** The text of each file on which its draft is based. */
+const bases = new Map<string, string>();
+
 interface FileSource {
   /** The route at which the window shows the file. */
   path: string;
@@ -25,6 +28,10 @@ export interface FileText {
    */
   text: string | null;
   isChanged: boolean;
+  /** Whether another program has changed the file since the user began to edit it. */
+  isOutdated: boolean;
+  /** Call it when this text has been written to the file. */
+  noteSaved(text: string): void;
   /** `null` if the check of a changed text has failed. */
   problems: readonly FileProblem[] | null;
   /** Whether the check of the changed text has yet to answer. */
@@ -48,8 +55,9 @@ export function useFileText(source: FileSource): FileText {
     read().then(
       ({ text }) => {
         if (!isOpen) return;
-        setFound({ path, text, error: null });
         const { drafts, change } = useDrafts.getState();
+        if (!bases.has(path)) bases.set(path, text);
+        setFound({ path, text, error: null });
         if (drafts[path] === text) change(path, null);
       },
       (thrown: unknown) => isOpen && setFound({ path, text: null, error: toErrorData(thrown, 'read') }),
@@ -75,9 +83,17 @@ export function useFileText(source: FileSource): FileText {
     path,
     text: draft ?? saved,
     isChanged: draft !== undefined,
+    isOutdated: draft !== undefined && saved !== null && saved !== bases.get(path),
+    noteSaved(text) {
+      bases.set(path, text);
+      setFound({ path, text, error: null });
+    },
     problems: draft !== undefined && checked?.path === path ? checked.problems : entry.problems,
     isChecking: draft !== undefined && (checked?.path !== path || checked.text !== draft),
     error,
-    change: (text) => useDrafts.getState().change(path, text === saved ? null : text),
+    change(text) {
+      if (draft === undefined && saved !== null) bases.set(path, saved);
+      useDrafts.getState().change(path, text === saved ? null : text);
+    },
   };
 }

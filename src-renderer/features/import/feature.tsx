@@ -21,9 +21,9 @@ const importDesign = defineAction({
 export const imports: WindowFeature = {
   offers: [offersOf([], [importDesign])],
   opens: {
-    async open(host, name, text) {
+    async open(host, file) {
       const { openGivenFile } = await import('./open-file.tsx');
-      await openGivenFile(host, new File([text], name));
+      await openGivenFile(host, file);
     },
   },
 };

@@ -11,6 +11,7 @@ import { MessagePanel } from './detail/MessagePanel.tsx';
 import { MessageList } from './list/MessageList.tsx';
 import { useMessageList } from './list/use-message-list.ts';
 import { ListNotes } from './ListNotes.tsx';
+import { messageContextMenu } from './message-menu.ts';
 import styles from './messages.module.css';
 import { publishDrawer } from './publish/index.ts';
 import { SearchPanel } from './search/SearchPanel.tsx';
@@ -72,6 +73,12 @@ export function Messages({ facts, wanted }: MessagesProps) {
     else return false;
     return true;
   };
+  const removed = (seq: number) => {
+    list.forget(seq);
+    const next = list.neighbour(seq, 1);
+    if (seq === selected) select(next === seq ? null : next);
+    listPart.current?.querySelector<HTMLElement>('[role="grid"]')?.focus();
+  };
   const isEmpty = facts.messages === 0 && list.source.last < list.source.first;
   return (
     <div className="fill-row">
@@ -130,6 +137,9 @@ export function Messages({ facts, wanted }: MessagesProps) {
                 withPreview={settings.withPreview}
                 selected={selected}
                 onSelect={select}
+                onMenu={(event, { seq, subject }) =>
+                  messageContextMenu({ stream, seq, subject }, facts.keeps ? undefined : () => removed(seq))(event)
+                }
                 onOpen={() => panel.current?.focus()}
                 onKey={onKey}
               />
@@ -154,12 +164,7 @@ export function Messages({ facts, wanted }: MessagesProps) {
             seq={selected}
             isBase={base === selected}
             onCompare={() => setBase(base === selected ? null : selected)}
-            onRemoved={() => {
-              list.forget(selected);
-              const next = list.neighbour(selected, 1);
-              select(next === selected ? null : next);
-              listPart.current?.querySelector<HTMLElement>('[role="grid"]')?.focus();
-            }}
+            onRemoved={() => removed(selected)}
           />
         )}
       </section>

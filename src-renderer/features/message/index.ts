@@ -2,4 +2,5 @@ import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
 /** Messages of a stream. */
 export const MessagesTab = lazyPart(async () => (await import('./MessagesTab.tsx')).MessagesTab);
-export { messageOffers } from './message-actions.tsx';
+export { messageOffers, showMessages } from './message-actions.tsx';
+export { subjectContextMenu, subjectGroup } from './subject-menu.ts';

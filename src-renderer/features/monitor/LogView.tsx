@@ -7,7 +7,7 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { copyText } from '#renderer/ui/copy-text.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { count, counted } from '#renderer/ui/figures.ts';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 import { useFollow } from '#renderer/ui/use-follow.ts';
 import { logAsText, logFileName, mergeLog } from './log-view.ts';
@@ -75,7 +75,7 @@ export function LogView({ nodes, isNarrow = false, children }: LogViewProps) {
             <Button
               icon="download"
               isDisabled={search.lines.length === 0}
-              onPress={() => saveText(logFileName(nodes, Date.now()), `${logAsText(search.lines)}\n`)}
+              onPress={() => void saveFile(logFileName(nodes, Date.now()), `${logAsText(search.lines)}\n`)}
             >
               Export
             </Button>

@@ -1,6 +1,6 @@
 import { useDeferredValue, useEffect, useMemo, useRef, useState, type DragEvent } from 'react';
 import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
-import { useToolsNow } from '#renderer/actions/index.ts';
+import { ActionMenu, useToolsNow } from '#renderer/actions/index.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { GroupPlates } from '#renderer/features/cluster/plates/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
@@ -27,7 +27,7 @@ import { useFocusStays } from '#renderer/ui/use-focus-stays.ts';
 import { bucketMenu } from './bucket-menu.tsx';
 import { filesOfDrop, filesOfInput, type PickedFile } from './dropped-files.ts';
 import { objectColumns } from './object-columns.tsx';
-import { objectMenu } from './object-menu.tsx';
+import { objectContextMenu, objectMenu, saveObject } from './object-menu.tsx';
 import { bucketPath, objectPath } from './object-path.ts';
 import { rowsOf, trailOf } from './object-rows.ts';
 import { ObjectInspector } from './ObjectInspector.tsx';
@@ -245,28 +245,26 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
               onEnter={open}
               sort={sort}
               onSort={setSort}
+              rowMenu={(row) =>
+                row.kind === 'object' ? objectContextMenu({ bucket, entry: row.entry, isSealed }) : undefined
+              }
               rowActions={(row) =>
                 row.kind === 'object' && (
                   <>
                     <Button
                       size="sm"
                       icon="download"
-                      onPress={() =>
-                        void callOrToast(
-                          'object.save',
-                          host.call('object.save', { bucket, name: row.entry.name, directory: null, fileName: null }),
-                        )
-                      }
+                      onPress={() => void callOrToast('object.save', saveObject(host, bucket, row.entry.name))}
                     >
                       Download
                     </Button>
-                    <Menu
+                    <ActionMenu
                       label={`More for ${row.entry.name}`}
                       placement="bottom end"
-                      groups={objectMenu({ host, bucket, entry: row.entry, isSealed })}
+                      groups={(tools) => objectMenu({ bucket, entry: row.entry, isSealed }, tools)}
                     >
                       <IconButton icon="more" label={`More for ${row.entry.name}`} size="sm" variant="outline" />
-                    </Menu>
+                    </ActionMenu>
                   </>
                 )
               }

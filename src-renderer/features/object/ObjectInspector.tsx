@@ -14,6 +14,7 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { dateAndClock } from '#renderer/ui/times.ts';
 import { ChunkSection } from './ChunkSection.tsx';
 import { EditObjectDialog } from './EditObjectDialog.tsx';
+import { saveObject } from './object-menu.tsx';
 import { bucketPath, objectPath } from './object-path.ts';
 import styles from './ObjectInspector.module.css';
 import { Preview } from './Preview.tsx';
@@ -45,15 +46,7 @@ export function ObjectInspector({ bucket, entry, isSealed, onClose }: ObjectInsp
       <Section>
         <div className="chips">
           {!link && (
-            <Button
-              icon="download"
-              onPress={() =>
-                void callOrToast(
-                  'object.save',
-                  host.call('object.save', { bucket, name, directory: null, fileName: null }),
-                )
-              }
-            >
+            <Button icon="download" onPress={() => void callOrToast('object.save', saveObject(host, bucket, name))}>
               Download
             </Button>
           )}

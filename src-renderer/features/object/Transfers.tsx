@@ -11,8 +11,10 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Meter } from '#renderer/ui/Meter.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
+import { ShowInFolder } from '#renderer/ui/ShowInFolder.tsx';
 import { lasting } from '#renderer/ui/times.ts';
 import { formatEnd, formatProgress, shareOf, transferTitle } from './format-transfer.ts';
+import { saveObject } from './object-menu.tsx';
 import styles from './Transfers.module.css';
 import { dropQueued, sendAgain, useUploadQueue, type QueuedFile } from './upload-queue.ts';
 
@@ -151,11 +153,7 @@ function TransferRow({ transfer, name, failedFile, onShow }: TransferRowProps) {
   };
   const again = () => {
     if (failedFile) sendAgain(host, failedFile.id);
-    else
-      void callOrToast(
-        'object.save',
-        host.call('object.save', { bucket, name: transfer.name, directory: null, fileName: null }),
-      );
+    else void callOrToast('object.save', saveObject(host, bucket, transfer.name));
     call('object.dismiss');
   };
   return (
@@ -198,7 +196,7 @@ function TransferRow({ transfer, name, failedFile, onShow }: TransferRowProps) {
           {error && <ErrorNote error={error as ErrorData} />}
           {path && state === 'done' && (
             <p>
-              Saved to <span className="mono">{path}</span>
+              Saved to <span className="mono">{path}</span> <ShowInFolder path={path} />
               {transfer.digest ? ', digest verified' : ''}
             </p>
           )}

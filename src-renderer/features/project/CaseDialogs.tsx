@@ -11,6 +11,8 @@ import { bytes, count } from '#renderer/ui/figures.ts';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
+import { chooseDestination } from '#renderer/ui/save-file.ts';
+import { ShowInFolder } from '#renderer/ui/ShowInFolder.tsx';
 import { TextArea } from '#renderer/ui/TextArea.tsx';
 import { openProject } from './open-project.ts';
 import styles from './project.module.css';
@@ -31,11 +33,16 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
   const wish = { masks: typed.split('\n').filter((line) => line.trim() !== ''), withData, withRecording, traces };
   const { answer: plan, error, isCurrent } = useAnswer('case.plan', wish, { quietMs: QUIET_MS });
   const save = useCall('case.save');
+  const write = async () => {
+    const to = await chooseDestination(`${plan?.name ?? 'case'}.jetlab`);
+    if (to === null) return;
+    setSaved((await save.call({ ...wish, ...to, listedAt: plan?.listedAt, acceptsLoss: Boolean(plan?.loss) })) ?? null);
+  };
   if (saved !== null)
     return (
       <Dialog onClose={onClose} title="Save a case" icon="download" size="lg" leave="Close">
-        <Note kind="ok" role="status" title={`Wrote the case, ${bytes(saved.bytes)}`}>
-          <CopyValue value={saved.path} label="path of the case" />
+        <Note kind="ok" role="status" title={`Saved the case, ${bytes(saved.bytes)}`}>
+          <CopyValue value={saved.path} label="path of the case" /> <ShowInFolder path={saved.path} />
         </Note>
         <Contents contents={saved.contents} />
       </Dialog>
@@ -52,11 +59,7 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
           variant="primary"
           busy={save.isBusy}
           isDisabled={plan === null || !isCurrent || (withTraces && !recent.isCurrent)}
-          onPress={() =>
-            void save
-              .call({ ...wish, listedAt: plan?.listedAt, path: null, acceptsLoss: Boolean(plan?.loss) })
-              .then((done) => setSaved(done ?? null))
-          }
+          onPress={() => void write()}
         >
           {plan && plan.secrets.length > 0 ? 'Save with its secrets' : 'Save the case'}
         </Button>

@@ -1,4 +1,5 @@
 import type { KnownProject } from '#features/project/model/project.ts';
+import { runNamed, useToolsNow } from '#renderer/actions/index.ts';
 import { useAnswer, useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -8,12 +9,16 @@ import { openProject } from './open-project.ts';
 import styles from './project.module.css';
 import { askAboutSetUp } from './request-actions.tsx';
 
-/** Lists the Jetlab projects on this computer, with a link to each. Renders nothing if there are none. */
+/** Lists the Jetlab projects on this computer, with a link to each. */
 export function ProjectPanel({ onDone }: { onDone: () => void }) {
   const known = useAnswer('project.known', null).answer ?? [];
   const project = useTopic('project.value', null);
   const design = project?.design ?? null;
-  if (known.every(({ name }) => name === null)) return null;
+  const tools = useToolsNow();
+  const openFolder = () => {
+    onDone();
+    runNamed('window.open-folder', tools());
+  };
   const showDesign = () => {
     onDone();
     navigate(`/designer/${design}`);
@@ -26,10 +31,13 @@ export function ProjectPanel({ onDone }: { onDone: () => void }) {
     <section className={styles.stack} aria-label="Projects">
       <h3 className="fw-semi">Projects</h3>
       <ul className={styles.projects}>
-        {known.map((item) => (
+        {(known.length > 1 ? known : []).map((item) => (
           <Project key={item.workspace} project={item} onDone={onDone} />
         ))}
       </ul>
+      <Button icon="folder" onPress={openFolder}>
+        Open folder …
+      </Button>
       {project && (
         <Button icon="download" onPress={setUp}>
           Compare the lab with the project

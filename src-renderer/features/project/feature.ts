@@ -1,5 +1,6 @@
 import type { WindowFeature } from '#renderer/features/feature.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
+import { recentProjects } from './open-project.ts';
 import { ProjectName } from './ProjectName.tsx';
 import { ProjectPanel } from './ProjectPanel.tsx';
 import { askAboutCase, requestOffers } from './request-actions.tsx';
@@ -21,5 +22,7 @@ export const project: WindowFeature = {
   ],
   offers: [requestOffers],
   opensFile: { extension: '.jetlab', open: askAboutCase },
+  opensFolder: async (host, path) => (await import('./open-folder.tsx')).openFolder(host, path),
+  recent: recentProjects,
   slots: { 'lab.name': ProjectName, 'lab.more': ProjectPanel },
 };

@@ -6,8 +6,8 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { bytes } from '#renderer/ui/figures.ts';
 import { HoldButton } from '#renderer/ui/HoldButton.tsx';
+import { chooseDestination, showSaved } from '#renderer/ui/save-file.ts';
 import { clock, dateAndClock, lasting } from '#renderer/ui/times.ts';
-import { toast } from '#renderer/ui/toasts.ts';
 import { MarkList } from './MarkList.tsx';
 import { NameEdit } from './NameEdit.tsx';
 import styles from './RecordingsDialog.module.css';
@@ -55,8 +55,8 @@ export function RecordingRow({ recording, attempt, onShow }: RecordingRowProps) 
   const { id } = recording;
   const save = () =>
     attempt(async () => {
-      const saved = await host.call('recording.save', { recording: id, path: null });
-      toast({ tone: 'plain', icon: 'download', title: `Saved ${bytes(saved.bytes)}`, text: saved.path });
+      const to = await chooseDestination(`${recording.name}.jetlab-replay`);
+      if (to) showSaved((await host.call('recording.save', { recording: id, ...to })).path);
     });
   const remove = async () => {
     if (useReplay.getState().opened?.id === id) closeReplay();

@@ -27,6 +27,7 @@ export function About() {
     // Ignore a failure, which only leaves out the rows that need this info. The connection banner shows the reason.
     host.call('app.info', null).then(setInfo, () => {});
   }, [host]);
+  const isAttached = useTopic('window.value', null)?.endsCluster === false;
   return (
     <section className={styles.block} aria-labelledby="about">
       <h2 id="about">About</h2>
@@ -34,10 +35,7 @@ export function About() {
         <Facts
           rows={[
             info && ['Jetlab', <CopyValue key="v" value={info.version} />],
-            info && [
-              'Host',
-              `${hosts[info.host]}, pid ${info.pid}${info.attached ? ', started by another process' : ''}`,
-            ],
+            info && ['Host', `${hosts[info.host]}, pid ${info.pid}${isAttached ? ', started by another process' : ''}`],
             info && ['Node', info.node],
             info && ['Workspace', <CopyValue key="w" value={info.workspace} label="workspace folder" />],
             info && ['Database', <CopyValue key="d" value={info.database} label="database path" />],

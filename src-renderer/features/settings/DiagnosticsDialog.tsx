@@ -1,8 +1,7 @@
-import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Code } from '#renderer/ui/Code.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import styles from './SettingsScreen.module.css';
 
 const FILE = 'jetlab-diagnostics.md';
@@ -10,8 +9,7 @@ const FILE = 'jetlab-diagnostics.md';
 /** Shows the whole diagnostics text, so that the user can read it before sharing it. Jetlab sends it nowhere. */
 export function DiagnosticsDialog({ text, onClose }: { text: string; onClose: () => void }) {
   const save = () => {
-    saveText(FILE, text);
-    announce(`${FILE} is saved.`);
+    void saveFile(FILE, text);
   };
   return (
     <Dialog

@@ -62,6 +62,7 @@ interface TreeProps {
   find: (text: string, from: number) => number;
   /** The content of a row. */
   children: (index: number) => ReactNode;
+  onContextMenu?: (event: MouseEvent, id: string) => void;
   rowHeight?: number;
   handle?: Ref<TreeHandle>;
 }
@@ -183,6 +184,10 @@ export function Tree(props: TreeProps) {
             <div
               key={row.id}
               id={`${prefix}${index}`}
+              onContextMenu={(event) => {
+                onCurrent(row.id);
+                props.onContextMenu?.(event, row.id);
+              }}
               role="treeitem"
               tabIndex={-1}
               aria-level={row.level}

@@ -3,6 +3,7 @@ import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { RunMark } from './run-mark.ts';
 import { startWatchdog, type Watchdog } from './watchdog.ts';
+import { wrapCommand } from './wrap-command.ts';
 
 const GRACE_MS = 2_000;
 const isWindows = process.platform === 'win32';
@@ -47,7 +48,7 @@ export class ProcessGroup {
     };
     // On Windows, npm and similar commands are scripts, which need a shell. Elsewhere a separate process group lets one
     // signal reach all processes.
-    const [program = '', ...rest] = mark.limited(isShellLine ? ['/bin/sh', '-c', file] : [file, ...args], options);
+    const [program = '', ...rest] = wrapCommand(isShellLine ? ['/bin/sh', '-c', file] : [file, ...args], mark, options);
     this.#child = isWindows
       ? spawn(isShellLine ? file : [file, ...args].map(quoted).join(' '), { ...options, shell: true })
       : spawn(program, rest, { ...options, detached: true });

@@ -1,6 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { accessSync, constants, existsSync, readFileSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { existsSync, readFileSync } from 'node:fs';
 
 const PRLIMIT = '/usr/bin/prlimit';
 
@@ -22,25 +21,13 @@ export class RunMark {
     return `JETLAB_RUN_${this.#number}[=]|^Max resident set +${this.#number} `;
   }
 
-  /** The words that run a command with the limit. A program that is missing is left to fail with its own error. */
-  limited(words: readonly string[], place: { cwd?: string | undefined; env: NodeJS.ProcessEnv }): readonly string[] {
-    return canLimit() && isProgram(words[0] ?? '', place) ? [PRLIMIT, `--rss=${this.#number}:`, '--', ...words] : words;
+  /** The words that run a command with the limit. */
+  get limiting(): string[] {
+    return canLimit() ? [PRLIMIT, `--rss=${this.#number}:`, '--'] : [];
   }
 }
 
 function canLimit(): boolean {
   if (process.platform !== 'linux' || !existsSync(PRLIMIT) || !existsSync('/proc/self/limits')) return false;
   return /^Max resident set +\S+ +unlimited/m.test(readFileSync('/proc/self/limits', 'latin1'));
-}
-
-function isProgram(file: string, { cwd = '.', env }: { cwd?: string | undefined; env: NodeJS.ProcessEnv }): boolean {
-  const folders = file.includes('/') ? ['.'] : (env['PATH']?.split(':') ?? []);
-  return folders.some((folder) => {
-    try {
-      accessSync(resolve(cwd, folder, file), constants.X_OK);
-      return true;
-    } catch {
-      return false;
-    }
-  });
 }

@@ -23,6 +23,12 @@ export const design = {
     input: z.object({ id: DesignId, base: z.string().nullable(), edit: TextEdit, more: z.boolean().default(false) }),
     output: z.object({ version: z.string().nullable() }),
   }),
+  /** Opens a file in place: from now on the design of this id is read from it, and saved to it. */
+  'design.open': command({
+    effect: 'local',
+    input: z.object({ path: z.string().regex(/\.ya?ml$/i) }),
+    output: z.object({ id: DesignId }),
+  }),
   'design.rename': command({ effect: 'local', input: z.object({ id: DesignId, to: DesignId }), output: z.null() }),
   /** Removes a design. Its file is kept in the workspace's folder of removed designs. */
   'design.remove': command({

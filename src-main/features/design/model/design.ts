@@ -16,6 +16,8 @@ export const DesignFile = z.object({
   version: z.string().optional(),
   /** Who saved this version. It is missing if the file was not written by this host. */
   changedBy: Actor.optional(),
+  /** Set for a file that was opened in place. */
+  path: z.string().optional(),
 });
 export type DesignFile = z.infer<typeof DesignFile>;
 

@@ -7,6 +7,7 @@ import { readLimited, writeWhole } from '#basics/node/files/index.ts';
 import { DESIGN_FILE } from '#basics/text/file-limit.ts';
 import { fileText, lossyText } from '#basics/text/file-text.ts';
 import type { Actor } from '#broker/cluster/lab/model/node.ts';
+import { OpenedFiles } from '#platform/workspace/files/opened-files.ts';
 import { linkedDesigns } from '#platform/workspace/project-folder.ts';
 import type { DesignFile, TextEdit } from '../model/design.ts';
 import { designError } from '../model/errors.ts';
@@ -15,10 +16,11 @@ import { designError } from '../model/errors.ts';
 const lastSaves = new Map<string, { version: string; by: Actor | undefined }>();
 
 /**
- * Reads and writes the YAML files of designs: those in the workspace, and the one in the project's folder. A save
- * writes a temporary file and then renames it, so that a crash never leaves a half-written file.
+ * Reads and writes the YAML files of designs: those in the workspace, the project's, and those opened in place. A
+ * save writes a temporary file and then renames it, so that a crash never leaves a half-written file.
  */
 export class DesignFiles {
+  readonly opened: OpenedFiles;
   readonly #dir: string;
   /** The text received so far for each save that is split over several calls, by design id. */
   readonly #coming = new Map<string, { base: string | null; text: string }>();
@@ -27,18 +29,20 @@ export class DesignFiles {
 
   constructor(dir: string) {
     this.#dir = dir;
+    this.opened = new OpenedFiles(dir);
   }
 
   /** Lists the designs, most recently changed first. Ignores files whose name is not that of a design. */
   list(): DesignFile[] {
-    const linked = linkedDesigns(this.#dir);
+    const [linked, opened] = [this.#elsewhere(), this.opened.read()];
     return [...new Set([...namesIn(this.#dir), ...[...linked.keys()].map((id) => `${id}.yaml`)])]
       .flatMap((name): DesignFile[] => {
         try {
           const path = linked.get(name.slice(0, -5)) ?? join(this.#dir, name);
           const { size, mtimeMs } = statSync(path);
           const known = this.#listed.get(name);
-          if (known?.bytes === size && known.changedAt === mtimeMs) return [known];
+          if (known?.bytes === size && known.changedAt === mtimeMs && known.path === opened.get(known.id))
+            return [known];
           // List an oversized file without reading it, so that the user can open it and see why it cannot be read.
           const bytes = size > DESIGN_FILE.maxBytes ? Buffer.alloc(0) : readLimited(path, DESIGN_FILE);
           const version = versionOf(bytes);
@@ -49,6 +53,7 @@ export class DesignFiles {
             subjects: countSubjects(bytes),
             changedAt: mtimeMs,
             version,
+            ...(opened.has(name.slice(0, -5)) && { path }),
             ...(saved?.version === version && saved.by && { changedBy: saved.by }),
           };
           this.#listed.set(name, file);
@@ -59,6 +64,12 @@ export class DesignFiles {
         }
       })
       .toSorted((a, b) => b.changedAt - a.changedAt || (a.id < b.id ? -1 : 1));
+  }
+
+  /** Returns the id under which a file anywhere is read and saved. @throws JetlabError `file-not-text` */
+  open(path: string): string {
+    fileText(path, readLimited(path, DESIGN_FILE));
+    return this.opened.add(path, linkedDesigns(this.#dir));
   }
 
   /** @throws JetlabError `design-unknown`, `file-not-text` */
@@ -91,15 +102,24 @@ export class DesignFiles {
   /** @throws JetlabError `design-unknown`, `design-exists` */
   rename(id: string, to: string): void {
     this.#requireOwn(id);
+    if (this.opened.read().has(id))
+      throw commandError('not-allowed', {
+        reason: `${id} is the file ${this.#path(id)}`,
+        wayOut: 'Rename it in its folder.',
+      });
     this.#bytes(id);
     if (this.#isThere(to)) throw designError('design-exists', { id: to });
     renameSync(this.#path(id), this.#path(to));
   }
 
-  /** Moves the file to the folder for removed designs, where it replaces any earlier file of the same name. */
+  /**
+   * Moves the file to the folder for removed designs, where it replaces any earlier file of the same name. A file that
+   * was opened in place stays where it is.
+   */
   remove(id: string): { text: string } {
     this.#requireOwn(id);
     const { text } = this.read(id);
+    if (this.opened.close(id)) return { text };
     const removed = join(this.#dir, 'removed');
     mkdirSync(removed, { recursive: true });
     renameSync(this.#path(id), join(removed, `${id}.yaml`));
@@ -153,7 +173,7 @@ export class DesignFiles {
   }
 
   #isThere(id: string): boolean {
-    return this.isLinked(id) || namesIn(this.#dir).includes(`${id}.yaml`);
+    return this.#elsewhere().has(id) || namesIn(this.#dir).includes(`${id}.yaml`);
   }
 
   /** Returns the path of a design's file, whether or not the file exists. */
@@ -162,7 +182,11 @@ export class DesignFiles {
   }
 
   #path(id: string): string {
-    return linkedDesigns(this.#dir).get(id) ?? join(this.#dir, `${id}.yaml`);
+    return this.#elsewhere().get(id) ?? join(this.#dir, `${id}.yaml`);
+  }
+
+  #elsewhere(): Map<string, string> {
+    return new Map([...this.opened.read(), ...linkedDesigns(this.#dir)]);
   }
 }
 

@@ -2,7 +2,6 @@ import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { watchFolder } from '#platform/workspace/files/watch-folder.ts';
 import { design } from '../contract/design.ts';
 import type { DesignFile } from '../model/design.ts';
 import { askServer } from './ask-server.ts';
@@ -11,8 +10,6 @@ import { Completions } from './completions.ts';
 import type { DesignReader } from './design-reader.ts';
 
 interface DesignParts {
-  /** The workspace folder for designs. */
-  dir: string;
   reader: DesignReader;
   target: Target;
   /** Returns the subject mappings of the target's account, as far as Jetlab knows them. */
@@ -20,7 +17,7 @@ interface DesignParts {
 }
 
 /** Manages the design files, and answers questions about them. */
-export function serveDesigns({ dir, reader, target, mappings }: DesignParts): Served<typeof design> {
+export function serveDesigns({ reader, target, mappings }: DesignParts): Served<typeof design> {
   const completions = new Completions(reader);
   const { files } = reader;
   let unwatch = (): void => undefined;
@@ -29,7 +26,7 @@ export function serveDesigns({ dir, reader, target, mappings }: DesignParts): Se
     onWatched: (isWatched) => {
       unwatch();
       if (!isWatched) return;
-      unwatch = watchFolder(dir, () => list.set(files.list()));
+      unwatch = files.opened.watch(() => list.set(files.list()));
       list.set(files.list());
     },
   });
@@ -41,6 +38,7 @@ export function serveDesigns({ dir, reader, target, mappings }: DesignParts): Se
     'design.files': () => list,
     'design.read': ({ id }) => files.read(id),
     'design.save': ({ id, base, edit, more }, { actor }) => then(files.save(id, base, edit, more, actor)),
+    'design.open': ({ path }) => then({ id: files.open(path) }),
     'design.rename': ({ id, to }) => {
       files.rename(id, to);
       return then(null);

@@ -9,6 +9,6 @@ export const designExtension: TargetExtension = ({ target, files, entries, extra
   const reader = new DesignReader(new DesignFiles(files.designs), entries.designWorker);
   return {
     schemas: schemasOfDesigns(reader.files),
-    serve: () => serveDesigns({ dir: files.designs, reader, target, mappings: () => extras?.present.mappings ?? [] }),
+    serve: () => serveDesigns({ reader, target, mappings: () => extras?.present.mappings ?? [] }),
   };
 };

@@ -40,10 +40,11 @@ export function needsOf({ lab, steps }: ExperimentFile): LabNeed[] {
   ];
 }
 
-function entryOf({ name, from, file, problems }: StoreEntry<ExperimentFile, 'catalogue'>): ExperimentEntry {
+function entryOf({ name, from, file, problems, path }: StoreEntry<ExperimentFile, 'catalogue'>): ExperimentEntry {
   return {
     file: name,
     from,
+    ...(path && { path }),
     name: file?.name ?? name,
     hypothesis: file?.hypothesis ?? '',
     explanation: file?.explanation ?? '',

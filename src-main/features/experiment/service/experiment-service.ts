@@ -92,6 +92,11 @@ export class ExperimentService {
         publishFiles();
         return parseExperiment(text, this.#nodes).problems;
       },
+      'experiment.open': ({ path }) => {
+        const file = this.#files.open(path);
+        publishFiles();
+        return { file };
+      },
       'experiment.remove': ({ file }) => {
         this.#files.remove(file);
         publishFiles();

@@ -1,4 +1,4 @@
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { downloadsFolder } from '#platform/workspace/files/downloads-folder.ts';
@@ -41,14 +41,18 @@ export class ObjectJobs {
   }
 
   /**
-   * Saves one object to a file. Never overwrites a file. The file has a temporary name until the object's digest has
+   * Saves one object to a file. Overwrites one only with `replaces`. The file has a temporary name until the object's digest has
    * been checked.
    */
-  async save(from: ObjectAddress, to: { directory: string | null; fileName: string | null }): Promise<string> {
+  async save(
+    from: ObjectAddress,
+    to: { directory: string | null; fileName: string | null; replaces?: boolean | undefined },
+  ): Promise<string> {
     const account = this.#account();
     const { bucket, entry } = await resolveObject(account, from.bucket, from.name);
     const directory = to.directory === null ? await downloadsFolder() : fullPath(to.directory);
-    const fileName = to.fileName === null ? safeFileName(from.name) : safeSegment(to.fileName);
+    const fileName =
+      to.fileName === null ? safeFileName(from.name) : to.replaces ? basename(to.fileName) : safeSegment(to.fileName);
     const running = this.#tracker.begin({
       kind: 'download',
       ...from,
@@ -64,7 +68,7 @@ export class ObjectJobs {
       const file = await NewFile.open(directory, fileName, partFile);
       try {
         await this.#read(running, account, bucket, entry, (bytes) => file.write(bytes));
-        return { path: await file.keep(), digest: entry.digest };
+        return { path: await file.keep({ replaces: to.replaces ?? false }), digest: entry.digest };
       } catch (error) {
         await file.discard();
         throw error;

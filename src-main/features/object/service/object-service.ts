@@ -139,8 +139,8 @@ export class ObjectService {
       'object.putBegin': async (input) => ({ transfer: await this.#uploads.begin(input) }),
       'object.putPiece': ({ transfer, base64 }) => this.#uploads.piece(transfer, Buffer.from(base64, 'base64')),
       'object.putEnd': ({ transfer }) => this.#uploads.end(transfer),
-      'object.save': async ({ directory, fileName, ...from }) => ({
-        transfer: await this.#jobs.save(from, { directory, fileName }),
+      'object.save': async ({ directory, fileName, replaces, ...from }) => ({
+        transfer: await this.#jobs.save(from, { directory, fileName, replaces }),
       }),
       'object.exportBucket': async ({ bucket, directory }) => ({
         transfer: await this.#jobs.exportBucket(bucket, directory),

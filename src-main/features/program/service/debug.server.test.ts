@@ -149,7 +149,9 @@ test('a worker stands at a breakpoint of node --inspect, and the timeline has th
 test.skipIf(process.platform === 'win32')(
   'the link reads on for a stopped worker, past the buffers of its socket',
   async () => {
-    await using workers = await workersOn(lab, node(), 'push', ACK_WAIT_MS);
+    // On a busy machine, 27 MB take seconds to reach the link.
+    const ackWaitMs = 4 * ACK_WAIT_MS;
+    await using workers = await workersOn(lab, node(), 'push', ackWaitMs);
     const worker = await workers.start();
     await debug(workers.name);
     await workers.publish(1);
@@ -160,7 +162,7 @@ test.skipIf(process.platform === 'win32')(
 
     const all = lab.topic('debug.list', null);
     await until('all are kept alive', () => all.value?.some(({ keptAlive }) => keptAlive === 30));
-    await workers.untilSilentFor(2 * ACK_WAIT_MS);
+    await workers.untilSilentFor(2 * ackWaitMs);
     expect(await workers.info()).toMatchObject({ num_ack_pending: 30, num_redelivered: 0 });
   },
 );

@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync } from 'node:fs';
+import { existsSync, mkdirSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
@@ -8,7 +8,7 @@ import { OutputFile } from '#cli/output-file.ts';
 import { PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { projectError } from '../model/errors.ts';
 import { CONFIG_FILE, firstProject, NOTHING_TAKEN } from '../model/init/first-project.ts';
-import { readTextIf } from '../service/read-file.ts';
+import { designIn } from '../service/open-folder.ts';
 import { findEarlierSetUp, readEarlierSetUp } from './earlier-set-up.ts';
 
 export function initCommand(init: Command, cli: () => Cli): void {
@@ -42,19 +42,4 @@ export function initCommand(init: Command, cli: () => Cli): void {
       ]);
     });
   explainArguments(init, 'the folder of the project; this one, unless given');
-}
-
-/** Finds an existing design in the folder. */
-function designIn(folder: string): string | null {
-  const names = readdirSync(folder).filter((name) => /\.ya?ml$/i.test(name));
-  return names.find((name) => isDesign(join(folder, name))) ?? null;
-}
-
-function isDesign(path: string): boolean {
-  try {
-    return readTextIf(path, (text) => /^version:[^]*^subjects:/m.test(text)) !== null;
-  } catch {
-    // An unreadable file is skipped: the user has not named it, so it must not stop the command.
-    return false;
-  }
 }

@@ -29,7 +29,7 @@ export const cases = {
    */
   'case.save': command({
     effect: 'write',
-    input: CaseWish.extend({ path: path.nullable(), ...ACCEPTS_LOSS }),
+    input: CaseWish.extend({ path: path.nullable(), replaces: z.boolean().optional(), ...ACCEPTS_LOSS }),
     output: z.object({ path: z.string(), bytes: z.number(), contents: CaseContents }),
   }),
   /** Reads the description (`case.json`) from a case file. @throws `case-file-unreadable` */

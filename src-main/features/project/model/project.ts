@@ -27,6 +27,8 @@ export const KnownProject = z.object({
   /** `name` and `folder` are `null` for the lab without a project. */
   name: z.string().nullable(),
   folder: z.string().nullable(),
+  /** When its lab has last written to its log, in milliseconds since the epoch. */
+  usedAt: z.number(),
   isRunning: z.boolean(),
   isCurrent: z.boolean(),
 });

@@ -16,7 +16,8 @@ import type { ProjectView } from '../model/project.ts';
 import { Arrival } from './case/arrival.ts';
 import { serveCases } from './case/serve-cases.ts';
 import { knownProjects } from './known-projects.ts';
-import { runningHost, startDesktopApp, startWebHost } from './other-host.ts';
+import { addProject, browse } from './open-folder.ts';
+import { runningHost, startWebHost } from './other-host.ts';
 import { projectGuard, setAllowedFiles } from './outside/allowed-files.ts';
 import { OutsideValues } from './outside/outside-values.ts';
 import { programSpecs } from './program-specs.ts';
@@ -106,6 +107,8 @@ export const project: Feature = (services) => {
     ...serve(part, {
       'project.value': () => value,
       'project.known': () => knownProjects(root),
+      'project.browse': ({ folder }) => browse(folder),
+      'project.add': (wanted) => addProject(root, wanted),
       'project.open': async (wanted) => ({ url: await open(services, wanted) }),
     }),
     ...serveSetUp(services, { ready: () => arrival.over, onDone }),
@@ -116,22 +119,17 @@ export const project: Feature = (services) => {
 /** @throws JetlabError `project-missing`, `not-allowed` */
 async function open(
   { workspace, options, ends }: CoreServices,
-  { workspace: other, how, path }: InputOf<'project.open'>,
-): Promise<string | null> {
+  { workspace: other, path }: InputOf<'project.open'>,
+): Promise<string> {
   if (!knownProjects(workspace.files.root).some((known) => known.workspace === other))
     throw projectError('project-missing', { folder: other });
-  if (how === 'window' && options.hostKind === 'desktop') {
-    startDesktopApp(other, path);
-    return null;
-  }
-  let run = how === 'here' ? runningHost(other) : null;
+  let run = runningHost(other);
   if (run === null) {
-    const started = await startWebHost(other, { entries: options.entries, opensBrowser: how === 'window' });
+    const started = await startWebHost(other, { entries: options.entries, opensBrowser: false });
     // Stop the other project's host when this one stops, because it has no terminal in which the user could stop it.
     ends.defer(started.end);
     run = started.run;
   }
-  if (how === 'window') return null;
   if (run.servesPages) return pageUrl(run).replace('/#', () => `${path}#`);
   throw commandError('not-allowed', {
     reason: 'the desktop app has this project open',

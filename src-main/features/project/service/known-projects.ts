@@ -1,5 +1,6 @@
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { linkedProject } from '#platform/workspace/project-folder.ts';
 import type { KnownProject } from '../model/project.ts';
 import { runningHost } from './other-host.ts';
@@ -19,7 +20,8 @@ export function knownProjects(current: string): KnownProject[] {
   return [root, ...workspaces]
     .flatMap((workspace): KnownProject[] => {
       const file = linkedProject(workspace);
-      const state = { workspace, isCurrent: workspace === current, isRunning: runningHost(workspace) !== null };
+      const usedAt = statSync(workspaceFiles(workspace).hostLog, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+      const state = { workspace, usedAt, isCurrent: workspace === current, isRunning: runningHost(workspace) !== null };
       if (file === null) return workspace === root ? [{ ...state, name: null, folder: null }] : [];
       if (!existsSync(file) && !state.isRunning) return [];
       return [{ ...state, name: projectOf(workspace)?.name ?? basename(dirname(file)), folder: dirname(file) }];

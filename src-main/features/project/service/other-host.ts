@@ -4,7 +4,6 @@ import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { commandError } from '#basics/errors/command-errors.ts';
 import { pollUntil } from '#basics/node/wait/index.ts';
-import { ownAppImage } from '#platform/workspace/app-image.ts';
 import type { CoreEntries } from '#platform/workspace/entries.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { readRunFile, type RunFile } from '#platform/workspace/run-file.ts';
@@ -62,29 +61,4 @@ export async function startWebHost(
   if (run !== null) return { run, end };
   await end();
   throw commandError('not-allowed', { reason: `Jetlab did not start for ${workspace}`, wayOut: `Read ${logFile}.` });
-}
-
-/**
- * Starts another instance of this desktop app for another workspace. If an instance already runs for that workspace,
- * its window comes to the front instead.
- */
-export function startDesktopApp(workspace: string, path: string): void {
-  const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
-  const link = path === '/' ? [] : [`jetlab://open${path}`];
-  // When Jetlab runs from a source checkout, the executable is plain Electron, which needs the app's folder as an
-  // argument.
-  const app =
-    'defaultApp' in process && process.defaultApp
-      ? process.argv
-          .slice(1)
-          .filter((arg) => !arg.startsWith('-'))
-          .slice(0, 1)
-      : [];
-  spawn(ownAppImage() ?? process.execPath, [...app, '--workspace', workspace, ...link], {
-    detached: true,
-    stdio: 'ignore',
-    env,
-  })
-    .on('error', () => undefined)
-    .unref();
 }

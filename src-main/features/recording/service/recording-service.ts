@@ -191,11 +191,11 @@ export class RecordingService {
       'recording.rename': ({ recording, name }) => store.change(store.get(recording), { name }),
       'recording.keep': ({ recording, kept }) => store.change(store.get(recording), { kept }),
       'recording.remove': ({ recording }) => store.remove(recording),
-      'recording.save': async ({ recording, path }) => {
+      'recording.save': async ({ recording, path, replaces }) => {
         const folder = store.get(recording);
         const recorder = store.recorder?.folder === folder ? store.recorder : null;
         const file = await packRecording(folder, { ...this.#options, recorder });
-        return { path: await saveFile(file, folder.about.name, path), bytes: file.length };
+        return { path: await saveFile(file, folder.about.name, path, replaces), bytes: file.length };
       },
       'recording.upload': ({ upload, offset, base64 }) => this.#uploads.add(upload, offset, base64),
       'recording.open': async (input) => {

@@ -1,4 +1,4 @@
-import { constants, copyFileSync, linkSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { constants, copyFileSync, linkSync, mkdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
@@ -53,9 +53,9 @@ async function repacked(packed: Uint8Array, clean: (json: string) => string): Pr
   return await promisify(gzip)(clean(text));
 }
 
-/** Writes the file. Never overwrites another one. @throws JetlabError `file-unwritable` */
-export async function saveFile(file: Buffer, name: string, wanted: string | null): Promise<string> {
-  if (wanted !== null) return writeNew(file, resolve(wanted));
+/** Writes the file. It overwrites another one only with `replaces`. @throws JetlabError `file-unwritable` */
+export async function saveFile(file: Buffer, name: string, wanted: string | null, replaces = false): Promise<string> {
+  if (wanted !== null) return writeNew(file, resolve(wanted), replaces);
   const dir = await downloadsFolder();
   const fileName = `${safeSegment(name)}${EXTENSION}`;
   for (let count = 1; count < MAX_NUMBERED; count += 1) {
@@ -71,12 +71,12 @@ export async function saveFile(file: Buffer, name: string, wanted: string | null
   });
 }
 
-function writeNew(file: Buffer, path: string): string {
+function writeNew(file: Buffer, path: string, replaces = false): string {
   const part = `${path}.${process.pid}.part`;
   try {
     mkdirSync(dirname(path), { recursive: true });
     writeFileSync(part, file);
-    linkOrCopy(part, path);
+    (replaces ? renameSync : linkOrCopy)(part, path);
     return path;
   } catch (cause) {
     if (!isExisting(cause)) throw unwritable(path, cause);

@@ -1,13 +1,12 @@
 /**
- * The reasons why the desktop app can fail to show its window and opens in the browser instead. The terminal, the log
+ * The reasons why the desktop app can fail to show its window and offers the browser instead. The terminal, the log
  * and the page in the browser all use these texts.
  */
 export const WINDOW_FAILURES = {
   'not-ready': 'Electron did not finish its start',
-  hidden: 'the system did not show the window',
   blank: 'the window did not draw its page in time',
   'load-failed': 'the page of the window failed to load',
-  crashed: 'the page of the window crashed',
+  crashed: 'the page of the window crashes again and again',
   unresponsive: 'the page of the window stopped responding',
 } as const;
 export type WindowFailure = keyof typeof WINDOW_FAILURES;
@@ -22,5 +21,6 @@ export const FAILURE_PARAMETER = 'window';
 export const WINDOW_LINES = {
   shown: 'Jetlab shows its page in the window',
   covered: 'The window of Jetlab is minimized or behind others',
+  gaveUp: 'The window of Jetlab has no page',
   inBrowser: 'Opening Jetlab in the browser instead of a window',
 } as const;

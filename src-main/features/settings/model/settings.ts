@@ -40,8 +40,8 @@ export type Settings = z.infer<typeof Settings>;
 export const AppInfo = z.object({
   version: z.string(),
   host: z.enum(['desktop', 'web', 'cli']),
-  /** `true` if this window uses the lab of another process. */
-  attached: z.boolean(),
+  /** The name of the project's folder; `null` if the workspace has no project. */
+  project: z.string().nullable(),
   workspace: z.string(),
   database: z.string(),
   pid: z.number().int(),

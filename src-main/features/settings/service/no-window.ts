@@ -20,6 +20,10 @@ export const noWindow = serve(window, {
   'window.openAtLogin': refuse,
   'window.takeOpened': refuse,
   'window.reportPage': refuse,
+  'window.openWorkspace': refuse,
+  'window.saveAs': refuse,
+  'window.write': refuse,
+  'window.showInFolder': refuse,
   'window.setUnsaved': refuse,
   'window.confirmLoad': refuse,
 });

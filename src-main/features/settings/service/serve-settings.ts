@@ -4,6 +4,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { serve } from '#platform/rpc/serve.ts';
 import { rootOf } from '#platform/workspace/entries.ts';
 import type { WorkspaceFiles } from '#platform/workspace/paths.ts';
+import { projectName } from '#platform/workspace/project-folder.ts';
 import { settings as settingsPart } from '../contract/settings.ts';
 import type { Settings } from '../model/settings.ts';
 import { diagnosticsText } from './diagnostics-text.ts';
@@ -35,7 +36,7 @@ export function serveSettings(parts: {
     'app.info': () => ({
       version: options.version,
       host: options.hostKind,
-      attached: false,
+      project: projectName(files.root),
       workspace: files.root,
       database: files.database,
       pid: process.pid,

@@ -8,7 +8,7 @@ import { numbered } from './file-name.ts';
 const MAX_NUMBERS = 10_000;
 
 /**
- * Writes a new file without ever replacing an existing one. The content goes to a temporary file in the same folder,
+ * Writes a new file, which replaces an existing one only if asked to. The content goes to a temporary file in the same folder,
  * which gets the final name only when it is complete.
  *
  * @throws JetlabError `file-unwritable`
@@ -57,15 +57,16 @@ export class NewFile {
   /**
    * Finishes the file and gives it its name. If that is taken, adds a number, as in `report (2).pdf`.
    *
+   * @param options.replaces whether the user has agreed to replace a file of that name
    * @returns the path
    */
-  async keep(): Promise<string> {
+  async keep({ replaces = false } = {}): Promise<string> {
     try {
       await this.#handle.sync();
       await this.#handle.close();
       for (let count = 1; count <= MAX_NUMBERS; count += 1) {
         const path = join(this.#directory, numbered(this.#fileName, count));
-        if (await takeName(this.#partial, path)) return path;
+        if (await takeName(this.#partial, path, replaces)) return path;
       }
     } catch (error) {
       await this.discard();
@@ -89,7 +90,8 @@ export class NewFile {
  * if the target exists, where a rename would replace it. If the file system has no hard links, it checks first and then
  * renames.
  */
-export async function takeName(partial: string, path: string): Promise<boolean> {
+export async function takeName(partial: string, path: string, replaces = false): Promise<boolean> {
+  if (replaces) return move(partial, path).then(() => true);
   try {
     await link(partial, path);
     await unlink(partial);

@@ -5,7 +5,7 @@ import { emphasisOn, type Emphasis } from '#features/design/model/system/draw.ts
 import type { Drawing, Item, Point, Positions } from '#features/design/model/system/drawing.ts';
 import type { Route } from '#features/design/model/system/system.ts';
 import { takeFocusRequest } from '#renderer/features/design/document/initial-focus.ts';
-import { FloatingMenu } from '#renderer/features/design/map/FloatingMenu.tsx';
+import { FloatingMenu } from '#renderer/ui/FloatingMenu.tsx';
 import { commandOfKey, type KeyContext } from './canvas-keys.ts';
 import { perform, select, useCanvas } from './canvas-state.ts';
 import styles from './Canvas.module.css';

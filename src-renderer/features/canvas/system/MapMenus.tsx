@@ -5,8 +5,8 @@ import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { savePng } from '#renderer/ui/save-image.ts';
-import { saveText } from '#renderer/ui/save-text.ts';
 import type { Framing } from './framing.ts';
 import type { Stopped } from './ImpactPanel.tsx';
 import { copySvg } from './shown-svg.ts';
@@ -86,7 +86,7 @@ export function MapMenus({ id, design, showsAll, nodes, asShown, onReframe, onSt
           {
             heading: 'As you see it',
             entries: [
-              { id: 'svg', label: 'SVG', onSelect: () => saveText(`${id}-system.svg`, asShown()) },
+              { id: 'svg', label: 'SVG', onSelect: () => void saveFile(`${id}-system.svg`, asShown()) },
               { id: 'png', label: 'PNG', onSelect: () => void savePng(`${id}-system.png`, asShown()) },
               { id: 'copy', label: 'Copy as SVG', onSelect: () => void copySvg(asShown()) },
             ],
@@ -98,7 +98,7 @@ export function MapMenus({ id, design, showsAll, nodes, asShown, onReframe, onSt
               return {
                 id: format,
                 label: file.title,
-                onSelect: () => saveText(`${id}-${file.fileName}`, file.text(design)),
+                onSelect: () => void saveFile(`${id}-${file.fileName}`, file.text(design)),
               };
             }),
           },

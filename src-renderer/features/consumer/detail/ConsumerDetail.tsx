@@ -1,7 +1,6 @@
 import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
-import { ActionButton, ActionMenu, menuEntry } from '#renderer/actions/index.ts';
-import { stepDown } from '#renderer/actions/lab/index.ts';
+import { ActionButton, ActionMenu } from '#renderer/actions/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { consumerPath, historyLink, streamPath } from '#renderer/state/paths.ts';
@@ -12,15 +11,8 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
-import {
-  copyConsumer,
-  copyConsumerCommand,
-  deleteConsumer,
-  editConsumer,
-  pauseConsumer,
-  resetConsumer,
-  resumeConsumer,
-} from '../consumer-actions.tsx';
+import { deleteConsumer, editConsumer, pauseConsumer, resetConsumer, resumeConsumer } from '../consumer-actions.tsx';
+import { consumerGroups } from '../consumer-menu.ts';
 import { troubleKind } from '../list/consumer-view.ts';
 import { ConsumersSkeleton } from '../list/ConsumersSkeleton.tsx';
 import { EditConsumer } from '../wizard/EditConsumer.tsx';
@@ -60,7 +52,6 @@ export function ConsumerDetail({ stream, name, tab, consumer, isKnown }: Consume
   const group = consumerGroupId(stream, name);
   const { kind, icon, text } = troubleKind(consumer);
   const currentTab = consumerTabs.find((consumerTab) => consumerTab.id === tab) ?? consumerTabs[0];
-  const others = consumer.replicas.filter((node) => node !== consumer.leader);
   return (
     <div className="fill-column">
       <header className={styles.bar}>
@@ -100,22 +91,7 @@ export function ConsumerDetail({ stream, name, tab, consumer, isKnown }: Consume
           <ActionMenu
             label={`More for ${name}`}
             placement="bottom end"
-            groups={(tools) => [
-              {
-                entries: [menuEntry(copyConsumer, context, tools), menuEntry(copyConsumerCommand, context, tools)],
-              },
-              {
-                heading: 'Move the leader',
-                entries: [
-                  { ...menuEntry(stepDown, { group }, tools), label: 'To any up-to-date server' },
-                  ...others.map((node) => ({
-                    ...menuEntry(stepDown, { group, preferred: node }, tools),
-                    id: node,
-                    label: `To ${node}`,
-                  })),
-                ],
-              },
-            ]}
+            groups={(tools) => consumerGroups(consumer, tools)}
           >
             <IconButton icon="more" label={`More for ${name}`} size="sm" variant="outline" />
           </ActionMenu>

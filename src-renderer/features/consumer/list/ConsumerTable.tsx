@@ -10,6 +10,7 @@ import { DataTable, type Sort } from '#renderer/ui/DataTable.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
+import { consumerContextMenu } from '../consumer-menu.ts';
 import { consumerColumns, consumerKey } from './consumer-columns.tsx';
 import { ConsumerInspector } from './ConsumerInspector.tsx';
 import styles from './ConsumerTable.module.css';
@@ -79,6 +80,7 @@ export function ConsumerTable({ label, consumers, withStream, actions }: Consume
             useView.getState().showInspector(true);
           }}
           onEnter={open}
+          rowMenu={consumerContextMenu}
           sort={sort}
           onSort={setSort}
           empty={

@@ -24,6 +24,7 @@ const COLUMNS: Column<DesignFile>[] = [
       <span className="line">
         <span className="mono">{file.id}</span>
         <Slot name="designs.state" id={file.id} />
+        <span className="text-3 fs-12 ellipsis">{file.path}</span>
       </span>
     ),
     compare: (a, b) => a.id.localeCompare(b.id),

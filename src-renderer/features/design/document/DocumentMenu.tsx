@@ -14,7 +14,7 @@ import styles from './DocumentMenu.module.css';
 import { nextTitles } from './history.ts';
 import { NewDesignDialog } from './NewDesignDialog.tsx';
 import { RenameDesignDialog } from './RenameDesignDialog.tsx';
-import { useFollowFile } from './use-follow-file.ts';
+import { useFollowFile, useIsGone } from './use-follow-file.ts';
 
 const savingLabels = { saved: 'saved', waiting: 'edited', saving: 'saving', failed: 'not saved' } as const;
 const MAX_LISTED = 8;
@@ -23,11 +23,10 @@ const MAX_LISTED = 8;
 export function DocumentMenu({ id }: { id: string }) {
   const host = useHost();
   const files = useTopic('design.files', null) ?? [];
-  useFollowFile(
-    id,
-    files.find((file) => file.id === id),
-  );
+  const own = files.find((file) => file.id === id);
+  useFollowFile(id, own);
   const { saving } = useSaving();
+  const at = useIsGone(id) ? 'failed' : saving.at;
   const history = useDesign((state) => state.history);
   const titles = history ? nextTitles(history) : { undo: null, redo: null };
   const { undo, redo } = useDesign.getState();
@@ -57,9 +56,14 @@ export function DocumentMenu({ id }: { id: string }) {
             {
               id: 'rename',
               label: 'Rename …',
+              ...(own?.path !== undefined && { isDisabled: true, detail: 'rename the file in its folder' }),
               onSelect: () => openDialog((close) => <RenameDesignDialog id={id} host={host} onClose={close} />),
             },
-            { id: 'remove', label: 'Remove from workspace', onSelect: () => void removeDesign(host, id) },
+            {
+              id: 'remove',
+              label: own?.path === undefined ? 'Remove from workspace' : 'Close file',
+              onSelect: () => void removeDesign(host, id),
+            },
           ],
         },
         {
@@ -75,9 +79,9 @@ export function DocumentMenu({ id }: { id: string }) {
         },
       ]}
     >
-      <Button icon="file" trailing="chevron-down" aria-label={`${id}, ${savingLabels[saving.at]}. Design menu`}>
+      <Button icon="file" trailing="chevron-down" aria-label={`${id}, ${savingLabels[at]}. Design menu`}>
         <span className={styles.name}>{id}</span>
-        <span className={cx(styles.state, saving.at === 'failed' && 'text-down')}>{savingLabels[saving.at]}</span>
+        <span className={cx(styles.state, at === 'failed' && 'text-down')}>{savingLabels[at]}</span>
       </Button>
     </Menu>
   );

@@ -1,15 +1,48 @@
 import { useHost } from '#renderer/host/index.ts';
+import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
+import { pathOfDesign } from '../designer-path.ts';
 import { createDesign } from './design-files.ts';
 import { saver, useSaving } from './design-saver.ts';
 import { currentText, useDesign } from './design-state.ts';
+import { useIsGone } from './use-follow-file.ts';
 
-/** Says why the design is not saved, and offers solutions. */
-export function SavingNote({ id }: { id: string }) {
+/** Says why the design differs from its file, and offers solutions. */
+export function SavingNote({ id, showsText }: { id: string; showsText: boolean }) {
   const host = useHost();
   const { saving } = useSaving();
-  if (saving.at !== 'failed') return null;
+  const isGone = useIsGone(id);
+  const isBroken = useDesign((state) => state.typed?.isBroken === true);
+  const saveCopy = (
+    <Button size="sm" onPress={() => void createDesign(host, id, currentText(useDesign.getState()))}>
+      Save as copy
+    </Button>
+  );
+  if (isGone)
+    return (
+      <Note kind="down" title={`The file of ${id} is gone`} actions={saveCopy}>
+        It was deleted or renamed, or this branch does not have it. You see its last text.
+      </Note>
+    );
+  if (saving.at !== 'failed')
+    return (
+      isBroken &&
+      !showsText && (
+        <Note
+          kind="late"
+          title="The text of this design has errors"
+          actions={
+            <Button size="sm" onPress={() => navigate(pathOfDesign(id, 'text'))}>
+              Show the text
+            </Button>
+          }
+        >
+          You see its last valid state.
+        </Note>
+      )
+    );
   const readAgain = async () => {
     const { text, version } = await host.call('design.read', { id });
     saver.watch(host, id, text, version);
@@ -29,9 +62,7 @@ export function SavingNote({ id }: { id: string }) {
               Retry
             </Button>
           )}
-          <Button size="sm" onPress={() => void createDesign(host, id, currentText(useDesign.getState()))}>
-            Save as copy
-          </Button>
+          {saveCopy}
         </>
       }
     />

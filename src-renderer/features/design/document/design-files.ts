@@ -1,11 +1,12 @@
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
+import type { Recent } from '#renderer/features/feature.ts';
 import { valueNow } from '#renderer/features/files/value-now.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { announce } from '#renderer/ui/announcer.ts';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 import { DESIGNS_PATH, pathOfDesign, type View } from '../designer-path.ts';
 import { freeId, idOf } from './design-id.ts';
@@ -28,6 +29,17 @@ export async function createDesign(host: HostClient, title: string, text: string
   });
 }
 
+/** Opens a design's file in place. */
+export async function openDesignFile(host: HostClient, path: string): Promise<void> {
+  navigate(pathOfDesign((await host.call('design.open', { path })).id, 'system'));
+}
+
+export async function recentDesigns(host: HostClient): Promise<Recent[]> {
+  return (await valueNow(host, 'design.files', null)).flatMap(({ id, path }) =>
+    path === undefined ? [] : { icon: 'designer', name: id, path, open: () => openDesignFile(host, path) },
+  );
+}
+
 export async function newDesign(host: HostClient, title: string, from?: Design, view?: View): Promise<void> {
   await createDesign(host, title, printDesign({ ...(from ?? emptyDesign(title)), name: title }), view);
 }
@@ -38,11 +50,11 @@ export async function startDesign(host: HostClient, start: Start, title = start.
   await newDesign(host, title, start.design(), 'system');
 }
 
-/** Downloads the open design as a YAML file. */
+/** Saves the open design as a YAML file. */
 export function saveToFile(): void {
   const state = useDesign.getState();
   if (state.id === null) return;
-  saveText(`${state.id}.yaml`, currentText(state));
+  void saveFile(`${state.id}.yaml`, currentText(state));
 }
 
 /** Renames a design. Returns `null` on success, or else the error message. */
@@ -70,6 +82,7 @@ export async function removeDesign(host: HostClient, id: string): Promise<void> 
       await saver.flush();
       saver.forget();
     }
+    const { path } = (await valueNow(host, 'design.files', null)).find((file) => file.id === id) ?? {};
     const { text } = await host.call('design.remove', { id });
     if (useDesign.getState().id === id) {
       useDesign.getState().close();
@@ -79,8 +92,8 @@ export async function removeDesign(host: HostClient, id: string): Promise<void> 
       tone: 'plain',
       icon: 'trash',
       title: `${id} removed`,
-      text: 'The file is now in the workspace folder designs/removed.',
-      action: { label: 'Undo', run: () => void createDesign(host, id, text) },
+      text: path ? `The file stays at ${path}.` : 'The file is now in the workspace folder designs/removed.',
+      action: { label: 'Undo', run: () => void (path ? openDesignFile(host, path) : createDesign(host, id, text)) },
     });
   });
 }

@@ -1,5 +1,6 @@
-import { useEffect } from 'react';
+import { useEffect, useState } from 'react';
 import type { DesignFile } from '#features/design/model/design.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 import { saver, useSaving } from './design-saver.ts';
 
@@ -26,4 +27,13 @@ export function useFollowFile(id: string, file: DesignFile | undefined): void {
       () => undefined,
     );
   }, [id, version, changedBy, isSaved]);
+}
+
+/** Whether a design's file has left the list. A new file takes a moment to get there. */
+export function useIsGone(id: string): boolean {
+  const files = useTopic('design.files', null);
+  const isListed = files?.some((file) => file.id === id);
+  const [seen, setSeen] = useState<string | null>(null);
+  if (isListed && seen !== id) setSeen(id);
+  return seen === id && isListed === false;
 }

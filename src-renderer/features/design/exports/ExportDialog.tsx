@@ -10,8 +10,8 @@ import { CodeEditor } from '#renderer/ui/code-editor/CodeEditor.tsx';
 import { copyText } from '#renderer/ui/copy-text.ts';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { savePng } from '#renderer/ui/save-image.ts';
-import { saveText } from '#renderer/ui/save-text.ts';
 import { Select } from '#renderer/ui/Select.tsx';
 import { EnvironmentSelect } from '../parts/EnvironmentSelect.tsx';
 import styles from './ExportDialog.module.css';
@@ -52,8 +52,7 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
     announce((await copyText(made.text)) ? `Copied ${title}` : 'The clipboard is not available.');
   const save = async () => {
     if (chosen === 'png') return savePng(fileName, made.text);
-    saveText(fileName, made.text);
-    announce(`Saved ${fileName}`);
+    void saveFile(fileName, made.text);
   };
   return (
     <Dialog

@@ -4,7 +4,7 @@ import type { PartitionPlan } from '#features/design/model/partition/propose.ts'
 import { Button } from '#renderer/ui/Button.tsx';
 import { Code } from '#renderer/ui/Code.tsx';
 import { Panel } from '#renderer/ui/Panel.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 
 const LANGUAGES = Object.entries(WORKER_LANGUAGES).map(([id, { title }]) => ({
@@ -23,7 +23,7 @@ export function WorkerPanel({ plan }: { plan: PartitionPlan }) {
       end={
         <span className="line">
           <Segmented label="Language" size="sm" options={LANGUAGES} value={language} onChange={setLanguage} />
-          <Button size="sm" icon="download" onPress={() => saveText(file, code)}>
+          <Button size="sm" icon="download" onPress={() => void saveFile(file, code)}>
             Save {file}
           </Button>
         </span>

@@ -74,7 +74,7 @@ function OpenDesign({ id, view, design }: DesignEditorProps & { design: DesignMo
         {editing?.kind === 'add' && (
           <AddSubject key={editing.under} under={editing.under} onClose={() => closeAdd(edit)} />
         )}
-        <SavingNote id={id} />
+        <SavingNote id={id} showsText={view === 'text'} />
         <Slot name="designer.traffic" id={id} showsRates={view === 'map' || view === 'system'} />
         {view === 'system' && <Slot name="designer.system" key={id} id={id} design={design} />}
         {view === 'audit' && <AuditView model={model} />}
@@ -103,7 +103,7 @@ function BrokenDesign({ id }: { id: string }) {
         <BarDivider />
         <DocumentMenu id={id} />
       </ScreenBar>
-      <SavingNote id={id} />
+      <SavingNote id={id} showsText />
       <TextView id={id} />
     </div>
   );

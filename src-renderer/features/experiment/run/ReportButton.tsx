@@ -5,7 +5,7 @@ import { useHost } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';
 import { Popover } from '#renderer/ui/Popover.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { reportName } from './format.ts';
 import styles from './ReportButton.module.css';
 
@@ -21,7 +21,7 @@ export function ReportButton({ run }: { run: ExperimentRun }) {
     setSaving(as);
     try {
       const { text } = await host.call('experiment.report', { runId: run.runId, as });
-      saveText(reportName(run, as), text);
+      void saveFile(reportName(run, as), text);
     } catch (thrown) {
       toastRefusal(thrown, 'experiment.report');
     }

@@ -12,7 +12,7 @@ import { Field } from '#renderer/ui/Field.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { errorOf } from '../error-of.ts';
 
@@ -56,8 +56,10 @@ export function ExportDialog({ bucket, onClose }: ExportDialogProps) {
           stop.current = null;
           if (part.error) setState({ at: 'failed', error: errorOf(part.error), keys: part.keys });
           else {
-            saveText(`${bucket}${fileEnds[format]}`, parts.join(''));
-            setState({ at: 'done', keys: part.keys, masked: part.masked, leftOut: part.leftOut });
+            const { keys, masked, leftOut } = part;
+            void saveFile(`${bucket}${fileEnds[format]}`, parts.join('')).then((isSaved) =>
+              setState(isSaved ? { at: 'done', keys, masked, leftOut } : { at: 'idle' }),
+            );
           }
         }
       },

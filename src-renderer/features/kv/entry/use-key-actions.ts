@@ -5,6 +5,7 @@ import { toastRefusal } from '#renderer/actions/toast-refusal.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { toast } from '#renderer/ui/toasts.ts';
+import { removeKey } from '../keys/key-menu.ts';
 import type { EntryState } from './use-entry.ts';
 import type { History } from './use-history.ts';
 
@@ -31,17 +32,6 @@ export function useKeyActions(options: { bucket: string; key: string; entry: Ent
   const newest = history.revisions?.[0]?.revision ?? entry.base?.entry?.revision ?? 0;
   const expect = { at: 'revision', revision: newest } as const;
 
-  const undo = async (id: string) => {
-    await run(async () => {
-      const { restored, changedSince } = await host.call('kv.undo', { undo: id });
-      const text =
-        changedSince.length > 0
-          ? `Somebody has changed ${counted(changedSince.length, 'key')}.`
-          : 'The old value is now the newest revision.';
-      toast({ tone: 'plain', icon: 'restart', title: restored > 0 ? `${key} restored` : `${key} not restored`, text });
-    });
-  };
-
   return {
     isBusy,
     restore: (revision: number) =>
@@ -66,18 +56,7 @@ export function useKeyActions(options: { bucket: string; key: string; entry: Ent
           text: `The value of revision ${count(revision)} is now revision ${count(stored.revision)}${ttl && `, with a new TTL of ${ttl}`}.`,
         });
       }),
-    remove: () =>
-      void run(async () => {
-        const deleted = await host.call('kv.delete', { bucket, key, expect });
-        const id = deleted.undo;
-        toast({
-          tone: 'plain',
-          icon: 'trash',
-          title: `${key} deleted`,
-          text: `The deletion is revision ${count(deleted.revision)}.`,
-          ...(id === null ? {} : { action: { label: 'Undo', run: () => void undo(id) } }),
-        });
-      }),
+    remove: () => void run(() => removeKey(host, { bucket, key, revision: newest }, (undo) => void run(undo))),
     purge: () =>
       run(async () => {
         const { removed } = await host.call('kv.purge', { bucket, key, expect });

@@ -12,6 +12,7 @@ import { Kbd } from '#renderer/ui/Kbd.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { Tree, type TreeHandle } from '#renderer/ui/tree/Tree.tsx';
 import { useKvView } from '../kv-view.ts';
+import { keyContextMenu } from './key-menu.ts';
 import { rowsOf, type KeyRows } from './key-rows.ts';
 import type { KeyStore } from './key-store.ts';
 import styles from './KeyPane.module.css';
@@ -141,6 +142,7 @@ export function KeyPane(props: KeyPaneProps) {
           }}
           isSelected={(id) => selection.has(id) || (selection.size === 0 && id === `k:${selected ?? ''}`)}
           onSelect={(id, how) => selection.select(id, how, rows)}
+          onContextMenu={(event, id) => branchPath(id) === null && keyContextMenu({ bucket, key: id.slice(2) })(event)}
           find={rows.find}
           handle={tree}
         >

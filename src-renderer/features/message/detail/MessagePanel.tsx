@@ -1,26 +1,17 @@
-import { shellWord } from '#basics/text/shell-word.ts';
-import type { LiveSource } from '#features/message/model/live.ts';
 import type { MessageDetail, StreamFacts } from '#features/message/model/message.ts';
-import type { DecodedPayload } from '#features/message/model/payload.ts';
-import { copyCommand, menuEntry, useActionTools } from '#renderer/actions/index.ts';
-import { useHost } from '#renderer/host/index.ts';
+import { ActionButton, ActionMenu } from '#renderer/actions/index.ts';
 import { ShowTrace } from '#renderer/state/ShowTrace.tsx';
-import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
-import { copyText } from '#renderer/ui/copy-text.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
-import { Menu } from '#renderer/ui/Menu.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
-import { toast } from '#renderer/ui/toasts.ts';
 import { SubjectText } from '../list/SubjectText.tsx';
-import { tailSource } from '../live/index.ts';
+import { messageGroups, publishAgain } from '../message-menu.ts';
 import styles from '../messages.module.css';
 import { PayloadView } from '../payload/index.ts';
-import { publishDrawer } from '../publish/index.ts';
 import { storedFull } from '../stored-time.ts';
 import { DeleteMessage } from './DeleteMessage.tsx';
 import { useMessage } from './use-message.ts';
@@ -143,82 +134,21 @@ interface ActionsProps {
   onCompare: () => void;
 }
 
-function Actions({ stream, message, isBase, onCompare }: ActionsProps) {
-  const host = useHost();
-  const tools = useActionTools();
-  const tail: LiveSource = { kind: 'stream', stream, subject: message.subject, start: 'new' };
-  const source = { at: 'message' as const, stream, seq: message.seq };
-  const publishAgain = async () => {
-    const whole = await host
-      .call('payload.read', { source, packing: 'none', offset: 0, length: 2_097_152 })
-      .catch((error: unknown) =>
-        toast({ tone: 'down', title: 'Jetlab could not read the payload', text: String(error) }),
-      );
-    if (typeof whole === 'number') return;
-    if (whole.size > 2_097_152) {
-      toast({
-        tone: 'late',
-        title: 'This payload is too large to publish again',
-        text: 'The limit is 2 MiB. Save the payload as a file instead.',
-      });
-      return;
-    }
-    publishDrawer.open({ subject: message.subject, headers: message.headers, payload: whole.base64 });
-  };
-  const copy = async (what: string, text: string) =>
-    announce((await copyText(text)) ? `Copied ${what}` : 'The clipboard is not available.');
-  const copyWhole = async () => {
-    const request = { form: 'auto' as const, packing: 'none' as const, indent: 0, type: null, maxChars: 1_000_000 };
-    const decoded = await host.call('payload.decode', { source, ...request }).catch(() => null);
-    await copy('the message', messageText(message, decoded));
-  };
+function Actions({ stream, message: { seq, subject }, isBase, onCompare }: ActionsProps) {
+  const context = { stream, seq, subject };
   return (
     <>
-      <Button size="sm" icon="send" onPress={() => void publishAgain()}>
-        Publish again
-      </Button>
+      <ActionButton action={publishAgain} context={context} size="sm" />
       <Button size="sm" aria-pressed={isBase} className={cx(isBase && styles.on)} onPress={onCompare}>
         {isBase ? 'Select other' : 'Compare'}
       </Button>
-      <Menu
+      <ActionMenu
         label="More for this message"
         placement="bottom end"
-        groups={[
-          { entries: [menuEntry(tailSource, tail, tools)] },
-          {
-            heading: 'Copy',
-            entries: [
-              { id: 'all', label: 'Copy message as JSON', onSelect: () => void copyWhole() },
-              { id: 'subject', label: 'Copy subject', onSelect: () => void copy('the subject', message.subject) },
-              { id: 'seq', label: 'Copy sequence', onSelect: () => void copy('the sequence', String(message.seq)) },
-              {
-                id: 'cli',
-                label: 'Copy as CLI',
-                onSelect: () => void copyCommand(tools.world, `nats stream get ${shellWord(stream)} ${message.seq}`),
-              },
-            ],
-          },
-        ]}
+        groups={(tools) => messageGroups(context, tools)}
       >
         <IconButton icon="more" label="More for this message" variant="outline" size="sm" />
-      </Menu>
+      </ActionMenu>
     </>
-  );
-}
-
-/** A message as JSON for the clipboard. Leaves out a binary payload. */
-function messageText(message: MessageDetail, payload: DecodedPayload | null): string {
-  const isText = payload !== null && (payload.form === 'json' || payload.form === 'text') && payload.problem === null;
-  return JSON.stringify(
-    {
-      seq: message.seq,
-      subject: message.subject,
-      time: message.time,
-      headers: message.headers,
-      ...(isText ? { payload: payload.text } : { payloadBytes: message.size }),
-      ...(payload?.isCut ? { payloadIsCut: true } : {}),
-    },
-    null,
-    2,
   );
 }

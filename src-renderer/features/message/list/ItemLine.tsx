@@ -1,4 +1,4 @@
-import { memo } from 'react';
+import { memo, type MouseEvent } from 'react';
 import { cx } from '#renderer/ui/cx.ts';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
@@ -19,6 +19,7 @@ interface ItemLineProps {
   rowIndex: number;
   isSelected: boolean;
   onSelect: (seq: number) => void;
+  onMenu: (event: MouseEvent, row: { seq: number; subject: string }) => void;
 }
 
 /** One line of the message list, absolutely positioned at `top`. */
@@ -43,6 +44,10 @@ export const ItemLine = memo(function ItemLine(props: ItemLineProps) {
       className={cx(styles.line, isSelected && styles.selected)}
       style={{ ...position, gridTemplateColumns: tracks }}
       onClick={() => onSelect(item.from)}
+      onContextMenu={(event) => {
+        onSelect(item.from);
+        if (item.kind === 'message') props.onMenu(event, item.row);
+      }}
     >
       <span role="gridcell">{count(item.from)}</span>
       {item.kind === 'message' ? (

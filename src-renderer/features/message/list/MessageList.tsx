@@ -1,4 +1,12 @@
-import { useEffect, useEffectEvent, useId, useLayoutEffect, type KeyboardEvent, type PointerEvent } from 'react';
+import {
+  useEffect,
+  useEffectEvent,
+  useId,
+  useLayoutEffect,
+  type ComponentProps,
+  type KeyboardEvent,
+  type PointerEvent,
+} from 'react';
 import { visibleText } from '#basics/text/visible-text.ts';
 import { count } from '#renderer/ui/figures.ts';
 import { useSize } from '#renderer/ui/use-size.ts';
@@ -14,6 +22,7 @@ interface MessageListProps {
   withPreview: boolean;
   selected: number | null;
   onSelect: (seq: number) => void;
+  onMenu: ComponentProps<typeof ItemLine>['onMenu'];
   /** Called when the user presses Enter on the selected line. */
   onOpen: () => void;
   /** Called with keyboard keys that the surrounding screen handles: G, F and /. Returns whether it handled the key. */
@@ -36,6 +45,7 @@ export function MessageList({
   withPreview,
   selected,
   onSelect,
+  onMenu,
   onOpen,
   onKey,
 }: MessageListProps) {
@@ -130,6 +140,7 @@ export function MessageList({
               rowIndex={item.item.from - list.source.first + 2}
               isSelected={item.item.kind === 'message' && item.item.from === selected}
               onSelect={onSelect}
+              onMenu={onMenu}
             />
           ))}
         </div>

@@ -2,7 +2,7 @@ import { isJetlabError } from '#basics/errors/errors.ts';
 import type { PayloadSource } from '#features/message/model/payload.ts';
 import { useHost } from '#renderer/host/index.ts';
 import { bytesOf } from '#renderer/ui/base64.ts';
-import { saveBytes } from '#renderer/ui/save-bytes.ts';
+import { safeFileName, saveFile } from '#renderer/ui/save-file.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 import type { ViewChoice } from './view-choice.ts';
 
@@ -24,7 +24,7 @@ export function usePayloadFile(
         parts.push(bytesOf(part.base64));
         size = part.size;
       }
-      saveBytes(fileName, parts);
+      await saveFile(safeFileName(fileName), new Blob(parts));
     } catch (thrown) {
       const text = isJetlabError(thrown) ? thrown.message : String(thrown);
       toast({ tone: 'down', title: 'Jetlab could not save the payload', text });

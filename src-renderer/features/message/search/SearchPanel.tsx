@@ -130,7 +130,7 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
       {state && (
         <>
           <SearchProgress state={state} />
-          <SearchResults state={state} selected={selected} onSelect={onSelect} onShow={onShow} />
+          <SearchResults stream={facts.stream} state={state} selected={selected} onSelect={onSelect} onShow={onShow} />
         </>
       )}
     </>

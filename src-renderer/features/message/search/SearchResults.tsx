@@ -5,10 +5,12 @@ import { DataTable, type Column } from '#renderer/ui/DataTable.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { SubjectText } from '../list/SubjectText.tsx';
+import { messageContextMenu } from '../message-menu.ts';
 import styles from '../messages.module.css';
 import { storedClock } from '../stored-time.ts';
 
 interface SearchResultsProps {
+  stream: string;
   state: SearchState;
   selected: number | null;
   onSelect: (seq: number) => void;
@@ -44,7 +46,7 @@ const columns: Column<MessageRow>[] = [
 ];
 
 /** What a search has found, oldest first. */
-export function SearchResults({ state, selected, onSelect, onShow }: SearchResultsProps) {
+export function SearchResults({ stream, state, selected, onSelect, onShow }: SearchResultsProps) {
   return (
     <div className={styles.results}>
       <DataTable
@@ -57,6 +59,7 @@ export function SearchResults({ state, selected, onSelect, onShow }: SearchResul
         sort={{ column: 'found', isDescending: false }}
         onSort={() => {}}
         rowHeight={25}
+        rowMenu={({ seq, subject }) => messageContextMenu({ stream, seq, subject })}
         rowActions={(row) => (
           <Button size="sm" variant="quiet" onPress={() => onShow(row.seq)}>
             Show in stream

@@ -9,11 +9,11 @@ import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
-import { counted, percent } from '#renderer/ui/figures.ts';
+import { percent } from '#renderer/ui/figures.ts';
 import { Input } from '#renderer/ui/Input.tsx';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
-import { toast } from '#renderer/ui/toasts.ts';
-import { saveFile } from './file-pieces.ts';
+import { readPieces } from './file-pieces.ts';
 import { readSequence } from './format.ts';
 import { JobProgress } from './JobProgress.tsx';
 import styles from './transfer.module.css';
@@ -105,10 +105,8 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
       if (!job) return;
       setSaving(0);
       try {
-        const isSaved = await saveFile(host, job.file, { signal: leaving.current.signal, onProgress: setSaving });
-        if (!isSaved) return;
-        toast({ tone: 'plain', icon: 'download', title: `${counted(job.done, 'message')} of ${stream} saved` });
-        close();
+        const pieces = readPieces(host, job.file, { signal: leaving.current.signal, onProgress: setSaving });
+        if (await saveFile(job.file, pieces)) close();
       } finally {
         setSaving(null);
       }

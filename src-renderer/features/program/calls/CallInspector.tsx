@@ -1,6 +1,6 @@
 import { useState, type ReactNode } from 'react';
 import { KEPT_BYTES, type Call, type CallDetail, type CallFrame } from '#broker/observe/call/model/call.ts';
-import { InlinePayload, publishDrawer } from '#renderer/features/message/publish/index.ts';
+import { InlinePayload } from '#renderer/features/message/publish/index.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { consumerPath, streamPath } from '#renderer/state/paths.ts';
@@ -16,6 +16,7 @@ import { clockMs, length } from '#renderer/ui/times.ts';
 import { Tooltip } from '#renderer/ui/Tooltip.tsx';
 import { DeliverAgain } from '../run/DeliverAgain.tsx';
 import { CallOutput } from '../run/Output.tsx';
+import { sendAgainOf } from './call-menu.ts';
 import { hasTrace, headersOf, partsOf, replyOf } from './call-view.ts';
 import { CallFrames } from './CallFrames.tsx';
 import styles from './CallInspector.module.css';
@@ -192,20 +193,14 @@ function Message({ title, frame, subject }: { title: string; frame: CallFrame; s
 }
 
 /** Opens a publish or request in the Publish drawer. */
-function SendAgain({ call, frames }: CallDetail) {
-  const { first } = partsOf(frames);
-  const isWhole = typeof first?.payload === 'string' && first.size <= KEPT_BYTES;
-  const open = () => {
-    if (!isWhole) return;
-    const headers = headersOf(first).pairs.filter(([, value]) => !/^\*+$/.test(value));
-    const how = call.operation === 'request' ? 'request' : replyOf(first) === null ? 'core' : 'jetstream';
-    publishDrawer.open({ subject: call.subject, headers, payload: first.payload ?? '' }, how);
-  };
+function SendAgain(detail: CallDetail) {
+  const open = sendAgainOf(detail);
+  const isWhole = open !== null;
   return (
     <>
       <span className="grow text-3 fs-12">{isWhole ? '' : 'The log lacks a part of it'}</span>
       <Tooltip content="Without Nats-Msg-Id and masked headers">
-        <Button icon="send" isDisabled={!isWhole} onPress={open}>
+        <Button icon="send" isDisabled={!isWhole} onPress={() => open?.()}>
           Send again
         </Button>
       </Tooltip>

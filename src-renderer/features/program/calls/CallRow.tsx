@@ -5,6 +5,7 @@ import type { Call } from '#broker/observe/call/model/call.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { clockMs, length } from '#renderer/ui/times.ts';
+import { callContextMenu } from './call-menu.ts';
 import { barOf, iconOf } from './call-view.ts';
 import styles from './CallList.module.css';
 import { useCalls } from './calls-store.ts';
@@ -32,6 +33,10 @@ export const CallRow = memo(
         aria-selected={isSelected}
         className={cx(styles.row, isSelected && styles.selected, call.isFolded && styles.folded)}
         style={{ transform: `translateY(${index * ROW}px)` }}
+        onContextMenu={(event) => {
+          useCalls.setState({ selected: call.id });
+          callContextMenu(call)(event);
+        }}
         onClick={() => useCalls.setState({ selected: call.id })}
       >
         <span role="gridcell" className="mono text-3">

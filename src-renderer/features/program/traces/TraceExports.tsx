@@ -5,8 +5,8 @@ import { LIGHT, pictureOf, type Colours } from '#features/trace/model/picture.ts
 import { Button } from '#renderer/ui/Button.tsx';
 import { copyText } from '#renderer/ui/copy-text.ts';
 import { Menu } from '#renderer/ui/Menu.tsx';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { saveImage, savePng } from '#renderer/ui/save-image.ts';
-import { saveText } from '#renderer/ui/save-text.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 import { useTraces } from './traces-store.ts';
 
@@ -34,7 +34,7 @@ export function TraceExports({ trace, size = 'md' }: { trace: Trace; size?: 'md'
       id: 'otlp',
       label: 'OpenTelemetry',
       detail: 'OTLP JSON',
-      onSelect: () => saveText(`${name}.json`, otlpOf([trace])),
+      onSelect: () => void saveFile(`${name}.json`, otlpOf([trace])),
     },
   ];
   return (

@@ -1,4 +1,5 @@
 import { PositionLine } from '#renderer/features/consumer/index.ts';
+import { subjectContextMenu } from '#renderer/features/message/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
@@ -129,7 +130,7 @@ export function Overview({ stream: name }: { stream: string }) {
         <Panel title="Subjects">
           <ul className={styles.subjects}>
             {stream.subjects.map((subject) => (
-              <li key={subject}>
+              <li key={subject} onContextMenu={subjectContextMenu(subject)}>
                 <CopyValue value={subject} label="subject" />
               </li>
             ))}

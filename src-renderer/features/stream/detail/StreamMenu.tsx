@@ -1,19 +1,14 @@
-import { completeSubject } from '#basics/subject/complete.ts';
-import type { LiveSource } from '#features/message/model/live.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
-import { ActionButton, ActionMenu, menuEntry } from '#renderer/actions/index.ts';
-import { stepDown } from '#renderer/actions/lab/index.ts';
+import { ActionButton, ActionMenu } from '#renderer/actions/index.ts';
 import { copyToLab } from '#renderer/features/connection/index.ts';
-import { newConsumer } from '#renderer/features/consumer/index.ts';
-import { diagnose } from '#renderer/features/diagnosis/index.ts';
-import { LoadButton, startLoad } from '#renderer/features/load/index.ts';
-import { moveReplica } from '#renderer/features/member/index.ts';
+import { LoadButton } from '#renderer/features/load/index.ts';
 import { tailSource } from '#renderer/features/message/live/index.ts';
 import { publishMessage } from '#renderer/features/message/publish/index.ts';
-import { exportMessages, importMessages } from '#renderer/features/message/transfer/index.ts';
+import { exportMessages } from '#renderer/features/message/transfer/index.ts';
 import { useTopicPart } from '#renderer/host/index.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
-import { backupStream, copyStreamCode, deleteStream, editStream, openPurge, openSeal } from '../stream-actions.tsx';
+import { deleteStream, editStream } from '../stream-actions.tsx';
+import { contextsOf, streamGroups } from '../stream-menu.ts';
 import styles from './StreamMenu.module.css';
 
 /**
@@ -23,11 +18,7 @@ import styles from './StreamMenu.module.css';
 export function StreamMenu({ stream }: { stream: StreamSummary }) {
   const context = { stream: stream.name };
   const isRemote = useTopicPart('site.state', null, (target) => target?.kind === 'remote');
-  const group = `stream/${stream.name}`;
-  const others = stream.replicas.filter((node) => node !== stream.leader);
-  const danger = (entry: ReturnType<typeof menuEntry>) => ({ ...entry, danger: true });
-  const tail: LiveSource = { kind: 'stream', stream: stream.name, subject: null, start: 'new' };
-  const subject = { subject: beginningOf(stream.subjects) };
+  const { tail, subject } = contextsOf(stream);
   return (
     <>
       <ActionButton action={publishMessage} context={subject} words="label" />
@@ -41,54 +32,11 @@ export function StreamMenu({ stream }: { stream: StreamSummary }) {
       <ActionMenu
         label={`More for ${stream.name}`}
         placement="bottom end"
-        groups={(tools) => [
-          {
-            entries: [
-              menuEntry(publishMessage, subject, tools),
-              menuEntry(tailSource, tail, tools),
-              menuEntry(startLoad, context, tools),
-              menuEntry(newConsumer, context, tools),
-              menuEntry(diagnose, { kind: 'stream', ...context }, tools),
-            ],
-          },
-          {
-            heading: 'Messages and files',
-            entries: [
-              menuEntry(exportMessages, context, tools),
-              menuEntry(importMessages, context, tools),
-              menuEntry(backupStream, context, tools),
-              menuEntry(copyStreamCode, context, tools),
-            ],
-          },
-          {
-            heading: 'Move the leader',
-            entries:
-              stream.num_replicas < 2
-                ? []
-                : [
-                    { ...menuEntry(stepDown, { group }, tools), label: 'To any up-to-date server' },
-                    ...others.map((node) => ({
-                      ...menuEntry(stepDown, { group, preferred: node }, tools),
-                      id: node,
-                      label: `To ${node}`,
-                    })),
-                  ],
-          },
-          { entries: isRemote ? [] : [menuEntry(moveReplica, context, tools)] },
-          {
-            heading: 'Purge and seal',
-            entries: [danger(menuEntry(openPurge, context, tools)), danger(menuEntry(openSeal, context, tools))],
-          },
-        ]}
+        groups={(tools) => streamGroups(stream, tools)}
       >
         <IconButton icon="more" label={`More for ${stream.name}`} variant="outline" />
       </ActionMenu>
       <ActionButton action={deleteStream} context={context} words="label" />
     </>
   );
-}
-
-/** Returns the part of the stream's first subject before any wildcard, such as `orders.` for `orders.>`. */
-function beginningOf([pattern = '']: readonly string[]): string {
-  return completeSubject('', pattern)[0] ?? '';
 }

@@ -1,4 +1,5 @@
 import { useDeferredValue, useState } from 'react';
+import { subjectContextMenu } from '#renderer/features/message/index.ts';
 import { useAnswer } from '#renderer/host/index.ts';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -39,7 +40,7 @@ export function SubjectCounts({ stream, messages }: { stream: string; messages: 
       {!error && (
         <ul className={styles.list}>
           {counts?.subjects.map(({ subject, messages }) => (
-            <li key={subject}>
+            <li key={subject} onContextMenu={subjectContextMenu(subject)}>
               <span className="ellipsis mono">
                 <CopyValue value={subject} label="subject" />
               </span>

@@ -16,6 +16,7 @@ import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { OldCounts } from '#renderer/ui/OldCounts.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { createOrders, deleteStream, newStream } from '../stream-actions.tsx';
+import { streamContextMenu } from '../stream-menu.ts';
 import { StreamsLinks } from '../StreamsLinks.tsx';
 import { LastKnownStreams } from './LastKnownStreams.tsx';
 import { NoStreamList } from './NoStreamList.tsx';
@@ -111,6 +112,7 @@ export function StreamList({ selected }: StreamListProps) {
             onEnter={(name) => navigate(streamPath(name, 'overview'))}
             sort={sort}
             onSort={setSort}
+            rowMenu={streamContextMenu}
             rowActions={(stream) => (
               <>
                 <LoadButton stream={stream.name} size="sm" variant="quiet" />

@@ -25,6 +25,7 @@ interface Parts {
   lab: LabService;
   /** The file that remembers which programs the user runs. */
   file: string;
+  shellReady?: Promise<void> | undefined;
   /** The address of the lab, and the login of one of its users. */
   variablesFor(user: string | null): Promise<Record<string, string>>;
 }
@@ -51,6 +52,7 @@ export class Runner implements AsyncDisposable {
     const { lab, file } = parts;
     this.#parts = parts;
     this.#own = new Set(existsSync(file) ? Stored.safeParse(parseJson(readFileSync(file, 'utf8'))).data?.own : []);
+    void this.#queue.run(async () => parts.shellReady);
     lab.onRun(() => this.#changed());
     this.served = serve(runner, {
       'runner.list': () => this.#list,

@@ -50,7 +50,11 @@ export type CaseEntry = { name: string; text: string } | { name: string; path: s
 export async function writeCase(
   path: string,
   entries: readonly CaseEntry[],
-  { partFile, signal }: { partFile?: string; signal?: AbortSignal | undefined } = {},
+  {
+    partFile,
+    signal,
+    replaces = false,
+  }: { partFile?: string; replaces?: boolean; signal?: AbortSignal | undefined } = {},
 ): Promise<string> {
   const sizes = entries.map((entry) => ('text' in entry ? Buffer.byteLength(entry.text) : statSync(entry.path).size));
   const tooMuch = pastLimits(
@@ -86,7 +90,7 @@ export async function writeCase(
     await file.discard();
     throw namingFullDisk(error, path);
   }
-  return file.keep();
+  return file.keep({ replaces });
 }
 
 /**

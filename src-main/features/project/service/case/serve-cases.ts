@@ -49,7 +49,11 @@ export function serveCases(services: CoreServices): Served<typeof part> {
 
 async function save(
   services: CoreServices,
-  { acceptsLoss, ...wish }: CaseWish & { acceptsLoss?: boolean | undefined },
+  {
+    acceptsLoss,
+    replaces = false,
+    ...wish
+  }: CaseWish & Partial<Record<'acceptsLoss' | 'replaces', boolean | undefined>>,
   wanted: string | null,
   caller: Caller,
 ): Promise<OutputOf<'case.save'>> {
@@ -79,7 +83,7 @@ async function save(
     ...entries,
     ...entriesOf(scratch, ''),
   ];
-  const path = await writeCase(target, all, { partFile, signal: caller.gone });
+  const path = await writeCase(target, all, { partFile, replaces, signal: caller.gone });
   return { path, bytes: statSync(path).size, contents };
 }
 

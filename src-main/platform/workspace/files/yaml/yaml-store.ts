@@ -7,7 +7,7 @@ import { SMALL_FILE } from '#basics/text/file-limit.ts';
 import { fileText } from '#basics/text/file-text.ts';
 import type { ValueSource } from '../../../rpc/serve.ts';
 import { Turns } from '../../../rpc/turns.ts';
-import { watchFolder } from '../watch-folder.ts';
+import { OpenedFiles } from '../opened-files.ts';
 import { parseSyntaxInSteps, type ReadYaml, type YamlProblem, type YamlSyntax } from './read-yaml-file.ts';
 import { yamlText } from './yaml-text.ts';
 
@@ -18,6 +18,8 @@ export interface StoreEntry<T, Shipped> {
   /** The parsed file; `null` if there are problems. */
   file: T | null;
   problems: YamlProblem[];
+  /** Set for a file that was opened in place. */
+  path?: string;
 }
 
 interface StoreOptions<T, Shipped extends string> {
@@ -50,12 +52,14 @@ export class YamlStore<T, Shipped extends string> {
   readonly #parts: StoreOptions<T, Shipped>;
   /** The cache of parsed files, by path. */
   readonly #known = new Map<string, KnownFile<T>>();
+  readonly #opened: OpenedFiles;
   #isLoaded = false;
   #isClosed = false;
   #stopWatching: (() => void) | null = null;
 
   constructor(parts: StoreOptions<T, Shipped>) {
     this.#parts = parts;
+    this.#opened = new OpenedFiles(parts.dirs.workspace);
   }
 
   /**
@@ -65,9 +69,9 @@ export class YamlStore<T, Shipped extends string> {
   async load(): Promise<void> {
     const turns = new Turns();
     await turns.give();
-    for (const dir of Object.values<string>(this.#parts.dirs)) {
-      for (const name of namesIn(dir)) {
-        for (const _ of this.#parsed(name, join(dir, name))) if (turns.isDue) await turns.give();
+    for (const from of [this.#parts.shipped, 'workspace' as const]) {
+      for (const [name, path] of this.#pathsIn(from)) {
+        for (const _ of this.#parsed(name, path)) if (turns.isDue) await turns.give();
       }
     }
     this.#isLoaded = true;
@@ -94,9 +98,10 @@ export class YamlStore<T, Shipped extends string> {
   list(): StoreEntry<T, Shipped>[] {
     const { shipped, dirs } = this.#parts;
     return [shipped, 'workspace' as const].flatMap((from) =>
-      namesIn(dirs[from]).flatMap((name) => {
-        const read = runSteps(this.#parsed(name, join(dirs[from], name)));
-        return read === null ? [] : { name, from, file: read.file, problems: read.problems };
+      [...this.#pathsIn(from)].flatMap(([name, path]) => {
+        const read = runSteps(this.#parsed(name, path));
+        const isOpened = path !== join(dirs[from], name);
+        return read === null ? [] : { name, from, file: read.file, problems: read.problems, ...(isOpened && { path }) };
       }),
     );
   }
@@ -106,18 +111,25 @@ export class YamlStore<T, Shipped extends string> {
     return fileText(name, readLimited(this.#pathOf(name, from), SMALL_FILE));
   }
 
+  /** Returns the name under which a file anywhere is read and saved. @throws JetlabError `file-not-text` */
+  open(path: string): string {
+    fileText(path, readLimited(path, SMALL_FILE));
+    return `${this.#opened.add(path)}.yaml`;
+  }
+
   /** Saves a file in the workspace, even if its text is not valid. */
   save(name: string, text: string): void {
     const { workspace } = this.#parts.dirs;
     mkdirSync(workspace, { recursive: true, mode: 0o700 });
-    writeWhole(join(workspace, name), text);
+    const path = this.#pathsIn('workspace').get(name) ?? join(workspace, name);
+    writeWhole(path, text);
     // Drops the cached parse, because two texts saved in quick succession can have the same size and time.
-    this.#known.delete(join(workspace, name));
+    this.#known.delete(path);
   }
 
-  /** Deletes a file of the workspace. @throws JetlabError `unknown` */
+  /** Deletes a file of the workspace. One that was opened in place is only closed. @throws JetlabError `unknown` */
   remove(name: string): void {
-    rmSync(this.#pathOf(name, 'workspace'));
+    if (!this.#opened.close(name.slice(0, -5))) rmSync(this.#pathOf(name, 'workspace'));
   }
 
   /**
@@ -129,7 +141,7 @@ export class YamlStore<T, Shipped extends string> {
     const reload = (): void => void this.load().then(() => !this.#isClosed && notify());
     return (isWatched) => {
       this.#stopWatching?.();
-      this.#stopWatching = isWatched ? watchFolder(this.#parts.dirs.workspace, reload) : null;
+      this.#stopWatching = isWatched ? this.#opened.watch(reload) : null;
       if (isWatched) notify();
     };
   }
@@ -140,9 +152,18 @@ export class YamlStore<T, Shipped extends string> {
   }
 
   #pathOf(name: string, from: Shipped | 'workspace'): string {
+    const path = this.#pathsIn(from).get(name);
+    if (path === undefined) throw this.#parts.unknown(name);
+    return path;
+  }
+
+  #pathsIn(from: Shipped | 'workspace'): Map<string, string> {
     const dir = this.#parts.dirs[from];
-    if (!namesIn(dir).includes(name)) throw this.#parts.unknown(name);
-    return join(dir, name);
+    const opened = from === 'workspace' ? [...this.#opened.read()] : [];
+    return new Map([
+      ...namesIn(dir).map((name) => [name, join(dir, name)] as const),
+      ...opened.map(([id, path]) => [`${id}.yaml`, path] as const),
+    ]);
   }
 
   /** Returns the cached file, or reads it if it is new or has changed. `null` for a file that is not listed. */

@@ -4,6 +4,7 @@ import { count } from '#renderer/ui/figures.ts';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import { TableHead } from '#renderer/ui/TableHead.tsx';
+import { subjectContextMenu } from '../../subject-menu.ts';
 import styles from './tabs.module.css';
 
 /** The tab that lists each subject's rate in messages per second, busiest subject first. */
@@ -28,7 +29,7 @@ export function SubjectsTab({ status }: { status: LiveStatus }) {
         <TableHead titles={['Subject', 'msg/s', 'Total']} />
         <tbody>
           {rows.map((row) => (
-            <tr key={row.subject}>
+            <tr key={row.subject} tabIndex={0} onContextMenu={subjectContextMenu(row.subject)}>
               <th scope="row" title={row.subject}>
                 {row.subject}
                 <i className={styles.bar} style={{ width: `${(row.perSecond / max) * 100}%` }} />

@@ -13,7 +13,7 @@ import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { confirmNodeStops } from '../../confirm-node-stops.ts';
 import { formatMinutes } from '../format.ts';
 import { onLecture, startLecture, whyNot } from '../lecture-actions.ts';
@@ -51,7 +51,7 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
     confirmNodeStops(host, { what: 'lecture', title: 'Try it', stops }, async () => void tryAll());
   const download = async () => {
     const { text } = await host.call('lecture.read', { file });
-    saveText(file, text);
+    void saveFile(file, text);
   };
   return (
     <section className="fill-column" aria-label={title}>

@@ -7,7 +7,7 @@ import { navigate } from '#renderer/state/route.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { LESSONS } from '../lesson-path.ts';
 
 /**
@@ -18,7 +18,7 @@ export function LessonFileMenu({ lesson }: { lesson: LessonSummary }) {
   const host = useHost();
   const save = async () => {
     const { file, text } = await host.call('lesson.export', { id: lesson.id });
-    saveText(file, text);
+    void saveFile(file, text);
   };
   const askToRemove = () =>
     openDialog((close) => (

@@ -7,7 +7,7 @@ import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { Menu } from '#renderer/ui/Menu.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { LearnerDialog } from './LearnerDialog.tsx';
 import styles from './ProfileMenu.module.css';
 import { SheetDialog } from './SheetDialog.tsx';
@@ -26,7 +26,7 @@ export function ProfileMenu() {
 
   const saveProgress = async () => {
     const { file, text } = await host.call('lesson.progress', null);
-    saveText(file, text);
+    void saveFile(file, text);
   };
   const remove = () =>
     openDialog((close) => (

@@ -4,7 +4,6 @@ import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { toastRefusal } from '#renderer/actions/toast-refusal.ts';
 import { useHost } from '#renderer/host/index.ts';
-import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -12,7 +11,7 @@ import { counted } from '#renderer/ui/figures.ts';
 import { FileButton } from '#renderer/ui/FileButton.tsx';
 import { readText } from '#renderer/ui/read-text.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
-import { saveText } from '#renderer/ui/save-text.ts';
+import { saveFile } from '#renderer/ui/save-file.ts';
 import { Skeleton } from '#renderer/ui/Skeleton.tsx';
 import { TableHead } from '#renderer/ui/TableHead.tsx';
 import { readCsv } from './read-csv.ts';
@@ -37,8 +36,7 @@ export function SheetDialog({ onClose }: { onClose: () => void }) {
   }, [host, files]);
   const save = async (format: 'csv' | 'html') => {
     const sheet = await host.call('lesson.sheet', { format, files });
-    saveText(sheet.file, sheet.text);
-    announce(`${sheet.file} is saved.`);
+    void saveFile(sheet.file, sheet.text);
   };
   const collect = async (chosen: readonly File[]) => {
     try {

@@ -1,9 +1,8 @@
 import { useRef } from 'react';
 import { Popover } from 'react-aria-components/Popover';
-import { cx } from '#renderer/ui/cx.ts';
-import list from '#renderer/ui/List.module.css';
-import { MenuList, type MenuGroup } from '#renderer/ui/Menu.tsx';
-import styles from './MapView.module.css';
+import { cx } from './cx.ts';
+import list from './List.module.css';
+import { MenuList, type MenuGroup } from './Menu.tsx';
 
 interface FloatingMenuProps {
   label: string;
@@ -18,7 +17,7 @@ export function FloatingMenu({ label, groups, at, onClose }: FloatingMenuProps) 
   const anchor = useRef<HTMLSpanElement>(null);
   return (
     <>
-      <span ref={anchor} className={cx(styles.menuAnchor)} style={{ left: at.x, top: at.y }} aria-hidden="true" />
+      <span ref={anchor} className={cx(list.anchor)} style={{ left: at.x, top: at.y }} aria-hidden="true" />
       <Popover
         isOpen
         triggerRef={anchor}

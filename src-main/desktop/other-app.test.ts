@@ -2,7 +2,7 @@ import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { startDesktopApp } from './other-host.ts';
+import { startDesktopApp } from './other-app.ts';
 
 test.runIf(process.platform === 'linux').each([
   ['is that of an editor', 'elsewhere', 'program'],
