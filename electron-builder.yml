@@ -6,6 +6,8 @@ copyright: Jetlab
 npmRebuild: false
 publish: null
 beforePack: ./scripts/package/before-pack.ts
+afterAllArtifactBuild: ./scripts/package/make-deb.ts
+electronLanguages: [en, en-US]
 toolsets:
   # The first one whose AppImage needs no FUSE 2, which Ubuntu 24.04 does not have.
   appimage: 1.0.3
@@ -58,7 +60,7 @@ fileAssociations:
     mimeType: application/x-jetlab-case
     role: Viewer
 linux:
-  target: [AppImage, deb, rpm]
+  target: [AppImage, rpm]
   # `jetlab` is the command line.
   executableName: jetlab-desktop
   syncDesktopName: true
@@ -70,23 +72,6 @@ linux:
   icon: icon.svg
   synopsis: Workbench for NATS JetStream with a local cluster inside
   artifactName: ${productName}-${version}-${arch}.${ext}
-deb:
-  packageCategory: devel
-  # The usual ones, two that Electron needs and minimal systems lack, and the glibc of the native addons.
-  depends:
-    - libgtk-3-0
-    - libnotify4
-    - libnss3
-    - libxss1
-    - libxtst6
-    - xdg-utils
-    - libatspi2.0-0
-    - libuuid1
-    - libsecret-1-0
-    - libasound2t64 | libasound2
-    - libgbm1
-    - libc6 (>= 2.34)
-  fpm: [resources/package/jetlab-linux=/usr/bin/jetlab]
 rpm:
   packageCategory: Development/Tools
   # Libraries by their file names: Fedora, RHEL and openSUSE give their packages different ones. RHEL 10 has no libXss.
@@ -101,6 +86,7 @@ rpm:
     - libsecret-1.so.0()(64bit)
     - libasound.so.2()(64bit)
     - libgbm.so.1()(64bit)
+    - libX11-xcb.so.1()(64bit)
     - libc.so.6(GLIBC_2.34)(64bit)
   afterRemove: resources/package/after-remove-rpm.sh
   # fpm reads options only before the first path.

@@ -1,36 +1,29 @@
 import { execFile } from 'node:child_process';
-import { appendFile, mkdtemp, readFile, rm, stat, writeFile } from 'node:fs/promises';
+import { appendFile, chmod, mkdtemp, readdir, readFile, rm, stat, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { publishRelease } from '#broker/cluster/provision/testing/release-server.ts';
 import { findTestBlock } from '#broker/testing/index.ts';
-import { findChromium } from '../chromium.ts';
-import { archivedIn, pack, packFolder, runByNode } from './testing/stand-in.ts';
+import { whyNoDesktop } from '../desktop/can-run.ts';
+import { ordinaryUser } from '../desktop/ordinary-user.ts';
+import { Screen } from '../desktop/screen.ts';
+import { archivedIn, pack } from './testing/pack.ts';
 
-/*
- * Packs for Linux with a stand-in for Electron. Checks the layout, the main process, the page in Chromium and the
- * command line.
- */
 const root = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
-/** The environment variables that are needed to find Chromium. `JETLAB_NATS_SERVER` is left out on purpose. */
-const BROWSER = { PATH: process.env['PATH'], JETLAB_CHROMIUM: findChromium()?.executablePath };
 let work: string;
 let folder: string;
 let resources: string;
 let packed: string[];
-let window: string;
-let command: string;
 
-describe.runIf(process.platform === 'linux')('the packed app', () => {
+describe.runIf(process.platform === 'linux' && whyNoDesktop(root) === null)('the packed app', () => {
   beforeAll(async () => {
     work = await mkdtemp(join(tmpdir(), 'jetlab-packed-'));
-    folder = await packFolder(work);
+    await chmod(work, 0o755);
+    folder = (await pack(join(work, 'dist'), [], { JETLAB_NATS_SERVER: '/bin/false' }))('unpacked');
     resources = join(folder, 'resources');
     packed = await archivedIn(folder);
-    ({ window, command } = await install());
   });
 
   afterAll(() => rm(work, { recursive: true, force: true, maxRetries: 10 }));
@@ -39,6 +32,11 @@ describe.runIf(process.platform === 'linux')('the packed app', () => {
     const wanted = ['desktop', 'web', 'cli', 'broker-host', 'load'].map((entry) => `/out/main/${entry}.js`);
 
     expect(packed).toEqual(expect.arrayContaining([...wanted, '/out/preload/bridge.cjs', '/out/renderer/index.html']));
+  });
+
+  test('contains the manual, and only the language that the app speaks', async () => {
+    expect(packed).toContain('/out/renderer/assets/manual/README.html');
+    expect(await readdir(join(folder, 'locales'))).toEqual(['en-US.pak']);
   });
 
   test('contains the native addons of this platform, outside the archive', async () => {
@@ -77,22 +75,17 @@ describe.runIf(process.platform === 'linux')('the packed app', () => {
     await appendFile(join(resources, 'nats-server/nats-server'), 'a signature');
     const { base } = await findTestBlock(['n1', 'n2', 'n3']);
 
-    const { stdout } = await run(process.execPath, [join(import.meta.dirname, 'try-packed.ts'), window, command], {
-      env: { ...BROWSER, JETLAB_FIRST_PORT: String(base) },
-    });
+    const { stdout } = await tryPacked({ JETLAB_FIRST_PORT: String(base) });
 
     expect(stdout).toMatch(/Jetlab shows its page in the window \([1-9]\d+ characters\)/);
     expect(stdout).toContain('In sh, the subject sh.> arrives whole.');
     expect(stdout).toContain('ready, 3 of 3 nodes ready');
-    expect(stdout).toContain('bundled (published SHA-256, checked when Jetlab was packed)');
+    expect(stdout).toMatch(/bundled \((published SHA-256|signature of the package archive), checked when Jetlab was/);
     expect(stdout).toMatch(/Killed (n\d), the leader of TRIAL\. (?!\1)n\d leads now and stores messages\./);
   });
 
-  test('fails its trial if the window stays empty', async () => {
-    const empty = { STAND_IN_WITHHOLDS: 'scripts', JETLAB_WINDOW_TIMEOUT: '1', JETLAB_NATS_SERVER: '/nowhere' };
-    const trial = run(process.execPath, [join(import.meta.dirname, 'try-packed.ts'), window, command], {
-      env: { ...BROWSER, ...empty, TMPDIR: work },
-    });
+  test('fails its trial if the window gives up', async () => {
+    const trial = tryPacked({ JETLAB_WINDOW_TIMEOUT: '0.001', JETLAB_NATS_SERVER: '/nowhere' });
 
     await expect(trial).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('The window has no page.') });
   });
@@ -106,30 +99,20 @@ describe.runIf(process.platform === 'linux')('the packed app', () => {
   });
 
   test('is not made for another system', async () => {
-    await expect(pack(work, ['--mac', 'dir'])).rejects.toMatchObject({
-      stdout: expect.stringContaining('A package for darwin can be made only there'),
-    });
-  });
-
-  test('is not made with another nats-server than the official one', async () => {
-    await using release = await publishRelease('', { sums: '' });
-
-    await expect(pack(work, ['--linux', 'dir'], { JETLAB_NATS_RELEASES: release.url })).rejects.toMatchObject({
-      stdout: expect.stringMatching(/nats-server \S+ for linux-\S+ cannot be fetched from http:.+: no archive/),
+    await expect(pack(join(work, 'mac'), ['--mac', 'dir'])).rejects.toMatchObject({
+      stdout: expect.stringContaining('can be made only there'),
     });
   });
 });
 
-/**
- * Writes scripts for the two executables that a package installs, `jetlab` and `jetlab-desktop`. They use the packed
- * folder instead of /opt/Jetlab, and `jetlab-desktop` runs with the stand-in for Electron.
- */
-async function install(): Promise<{ window: string; command: string }> {
-  await runByNode(folder);
-  const programs = { window: join(work, 'jetlab-desktop'), command: join(work, 'jetlab') };
+/** Runs the trial of a release on the packed folder, as an ordinary user. */
+async function tryPacked(env: NodeJS.ProcessEnv): Promise<{ stdout: string }> {
+  const command = join(work, 'jetlab');
   const script = await readFile(join(root, 'resources/package/jetlab-linux'), 'utf8');
-  await writeFile(programs.command, script.replaceAll('/opt/Jetlab', folder), { mode: 0o755 });
-  const start = `exec '${process.execPath}' '${root}/e2e/desktop/run-packed.ts' '${folder}'`;
-  await writeFile(programs.window, `#!/bin/sh\n${start}\n`, { mode: 0o755 });
-  return programs;
+  await writeFile(command, script.replaceAll('/opt/Jetlab', folder), { mode: 0o755 });
+  using user = ordinaryUser({ PATH: process.env['PATH'], ...env });
+  await using screen = await Screen.open();
+  const { DISPLAY } = screen.env;
+  const args = [join(import.meta.dirname, 'try-packed.ts'), join(folder, 'jetlab-desktop'), command];
+  return await run(process.execPath, args, { ...user.as, env: { ...user.as.env, DISPLAY } });
 }

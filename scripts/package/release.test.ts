@@ -17,15 +17,21 @@ const { version } = JSON.parse(read('package.json')) as { version: string };
 const config = parse(read('electron-builder.yml')) as {
   appId: string;
   mac: { artifactName: string; extendInfo: object };
-} & Record<'deb' | 'rpm', { fpm: string[] }> & { nsis: { artifactName: string } };
+  rpm: { fpm: string[] };
+  nsis: { artifactName: string };
+};
 
 describe('the configuration of the packages', () => {
-  test.each(['deb', 'rpm'] as const)('gives fpm the options of the %s before its paths', (kind) => {
-    const { fpm } = config[kind];
+  test('gives fpm the options of the rpm before its paths', () => {
+    const { fpm } = config.rpm;
 
     expect(fpm.slice(fpm.findIndex((word) => !word.startsWith('-'))).filter((word) => word.startsWith('-'))).toEqual(
       [],
     );
+  });
+
+  test('has the id that the app gives its windows', () => {
+    expect(read('src-main/desktop/main.ts')).toContain(`const APP_ID = '${config.appId}';`);
   });
 
   test('lets macOS ask for the local network', () => {

@@ -56,7 +56,7 @@ async function tryApp(): Promise<void> {
  * drawn a frame with text.
  */
 async function seePage(): Promise<void> {
-  const isReport = (line: string) => line.includes(WINDOW_LINES.shown) || line.includes(WINDOW_LINES.inBrowser);
+  const isReport = (line: string) => line.includes(WINDOW_LINES.shown) || line.includes(WINDOW_LINES.gaveUp);
   const report = await until('the app reports on its window', () => said.split('\n').slice(0, -1).find(isReport), {
     ...TIMEOUT,
     lastSeen: () => said,
