@@ -23,10 +23,7 @@ export async function liveTail({ seconds }: { seconds: number }): Promise<object
   await using lab = await WebLab.start(folder.path);
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
   await page.goto(lab.url);
-  await page.getByRole('link', { name: 'Live' }).click();
-  await page.getByPlaceholder('orders.>').fill('bench.>');
-  await page.getByRole('button', { name: 'Subscribe', exact: true }).click();
-  await page.getByRole('grid', { name: 'Messages' }).waitFor();
+  await startTail(page);
   const pid = lab.process.pid ?? 0;
   const before = { host: residentBytes(pid), page: await heapOf(page) };
   await countFrames(page);
@@ -38,14 +35,7 @@ export async function liveTail({ seconds }: { seconds: number }): Promise<object
   const sent = await publish(lab.clientUrls, seconds);
   const tookSeconds = (performance.now() - startedAt) / 1_000;
   const frames = await framesOf(page);
-  const figures = await until(
-    'all are reported',
-    async () => {
-      const reported = await figuresOf(page);
-      return reported.received >= sent ? reported : null;
-    },
-    { withinMs: 20_000, lastSeen: () => sent },
-  );
+  const figures = await untilReceived(page, sent);
   const peak = watching.stop();
   return {
     sent,
@@ -64,7 +54,25 @@ export async function liveTail({ seconds }: { seconds: number }): Promise<object
   };
 }
 
-async function publish(servers: string[], seconds: number): Promise<number> {
+export async function startTail(page: Page): Promise<void> {
+  await page.getByRole('link', { name: 'Live' }).click();
+  await page.getByPlaceholder('orders.>').fill('bench.>');
+  await page.getByRole('button', { name: 'Subscribe', exact: true }).click();
+  await page.getByRole('grid', { name: 'Messages' }).waitFor();
+}
+
+export function untilReceived(page: Page, sent: number): ReturnType<typeof figuresOf> {
+  return until(
+    'all are reported',
+    async () => {
+      const reported = await figuresOf(page);
+      return reported.received >= sent ? reported : null;
+    },
+    { withinMs: 20_000, lastSeen: () => sent },
+  );
+}
+
+export async function publish(servers: string[], seconds: number): Promise<number> {
   const client = await connect({ servers });
   const payload = new Uint8Array(PAYLOAD).fill(120);
   const pacer = new Pacer(RATE, performance.now());

@@ -13,6 +13,7 @@ import { checker } from './checker.ts';
 import { commands } from './commands.ts';
 import { designMap, designPage } from './design-page.ts';
 import { design } from './design.ts';
+import { desktop } from './desktop.ts';
 import { everydayStart } from './everyday-start.ts';
 import { faultProof } from './fault-proof.ts';
 import { footprint } from './footprint.ts';
@@ -55,6 +56,7 @@ const measures: Record<string, () => Promise<object>> = {
   commands: () => commands({ rounds: quick ? 1 : 30 }),
   startup: () => startup({ rounds: quick ? 1 : 8 }),
   'everyday-start': () => everydayStart({ rounds: quick ? 1 : 8, megabytes: quick ? 10 : 100 }),
+  desktop: () => desktop(quick ? { rounds: 1, seconds: 3 } : { rounds: 8, seconds: 20 }),
   'up-again': () => upAgain({ rounds: quick ? 2 : 20 }),
   stalls: () =>
     stalls(quick ? { rounds: 1, streams: 10, messages: 1_000 } : { rounds: 3, streams: 100, messages: 20_000 }),
