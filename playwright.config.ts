@@ -2,17 +2,11 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/chromium.ts';
-import { findElectron } from './scripts/launch/electron-program.ts';
 
-/**
- * End-to-end tests of the built app. `npm test -- e2e` fetches the browser, builds, and runs them on the web host. `npm
- * test -- desktop` runs them in Electron. If Electron is not installed, it runs only e2e/specs/desktop, with a stand-in
- * for Electron (e2e/desktop).
- */
+/** End-to-end tests of the built app. `npm test` builds it, and decides which of them run in Electron. */
 const browser = findChromium();
 // Each test starts Jetlab, so a compile cache pays off.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/compiled');
-const hasElectron = findElectron(import.meta.dirname) !== null;
 /** The tag of the tests that a plain `npm test` runs. They cover each main capability once. */
 const EVERYDAY = /@everyday/;
 const DESKTOP = '**/specs/desktop/*.spec.ts';
@@ -51,10 +45,7 @@ export default defineConfig({
   projects: [
     { name: 'everyday', grep: EVERYDAY },
     { name: 'extended', grepInvert: EVERYDAY, testIgnore: [DESKTOP, ACCESSIBILITY, LECTURES, PICTURES] },
-    {
-      name: 'desktop',
-      ...(hasElectron ? { testIgnore: [ACCESSIBILITY, LECTURES, PICTURES] } : { testMatch: DESKTOP }),
-    },
+    { name: 'desktop', testMatch: DESKTOP },
     { name: 'accessibility', testMatch: ACCESSIBILITY },
     { name: 'lectures', testMatch: LECTURES, timeout: 2_400_000 },
     { name: 'pictures', testMatch: [PICTURES, '**/tutorial.spec.ts'] },

@@ -104,6 +104,7 @@ const PREDICTIONS = [
 
 /** Tests of what is shipped to users: the built packages, and the library and examples as used from another project. */
 const PACKAGE = ['scripts/{test/installed,package/packed-layout}.long.test.ts', 'broker/embed/*.long.test.ts'];
+const DEB = ['scripts/package/deb.long.test.ts'];
 const INSTALLERS = ['scripts/package/installers.long.test.ts'];
 
 const CLI = ['src-main/{cli,features/*/cli}/**/*.server.test.ts'];
@@ -128,8 +129,9 @@ export default defineConfig({
       onServers('cli', CLI, []),
       onServers('predictions', PREDICTIONS, []),
       long('package', PACKAGE, [], Math.max(1, availableParallelism() - 1)),
+      long('deb', DEB, [], 1),
       long('installers', INSTALLERS, [], 1),
-      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...INSTALLERS], 4),
+      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...DEB, ...INSTALLERS], 4),
     ],
   },
 });

@@ -4,6 +4,8 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
+import { workspaceFiles } from '#platform/workspace/paths.ts';
+import { pageUrl, readRunFile } from '#platform/workspace/run-file.ts';
 
 const WEB_ENTRY = join(import.meta.dirname, '../out/main/web.js');
 const CLI_ENTRY = join(import.meta.dirname, '../out/main/cli.js');
@@ -33,8 +35,10 @@ export class Lab {
 
   /** The URL to open in the browser. Its fragment contains the host's token. */
   get url(): string {
-    if (this.#url === null) throw new Error('The host has not been started');
-    return this.#url;
+    const run = readRunFile(workspaceFiles(this.workspace).runFile);
+    const url = this.#url ?? (run && pageUrl(run));
+    if (url === null) throw new Error('The host has not been started');
+    return url;
   }
 
   /** Where the host saves files. */
@@ -51,8 +55,13 @@ export class Lab {
 
   /** Allows changes through a context, as a user does in a terminal. */
   async allowChanges(name: string): Promise<void> {
-    const words = [CLI_ENTRY, 'connection', 'allow', name, '--workspace', this.workspace];
-    await promisify(execFile)(process.execPath, words, { env: { ...process.env, ...this.env } });
+    await this.jetlab('connection', 'allow', name);
+  }
+
+  /** Runs the command line on this workspace, and returns what it has printed. */
+  async jetlab(...args: string[]): Promise<string> {
+    const words = [CLI_ENTRY, '--workspace', this.workspace, ...args];
+    return (await promisify(execFile)(process.execPath, words, { env: { ...process.env, ...this.env } })).stdout;
   }
 
   get pid(): number {

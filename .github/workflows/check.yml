@@ -29,7 +29,10 @@ jobs:
         run: pip install nats-py==2.15.0
       - name: Test under the real Electron with a display
         if: runner.os == 'Linux'
-        run: npx install-electron && xvfb-run --auto-servernum npm test
+        run: |
+          sudo apt-get update && sudo apt-get install -y xvfb openbox xdotool xfce4-panel dunst
+          sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+          npx install-electron && npm test && npm test -- desktop
       - name: Test under the real Electron
         if: runner.os != 'Linux'
         run: npx install-electron && npm test

@@ -1,289 +1,149 @@
-import { fork, type ChildProcess } from 'node:child_process';
+import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { _electron, type BrowserContext, type Page } from '@playwright/test';
+import { _electron, expect, type ElectronApplication, type Locator, type Page } from '@playwright/test';
 import type * as Electron from 'electron';
+import type { Screen } from '../../scripts/desktop/screen.ts';
 import { findElectron } from '../../scripts/launch/electron-program.ts';
-import type { FromApp, ToApp } from './messages.ts';
-import { withheldIn, type Withheld } from './withheld.ts';
 
 const root = join(import.meta.dirname, '../..');
-/**
- * The origin of the app's pages when the stand-in for Electron (./electron.ts) runs them. Only Electron itself can
- * serve `jetlab://app`.
- */
-const ORIGIN = 'http://app.localhost';
 
-interface Start {
-  workspace: string;
-  env: Record<string, string>;
-  /** More arguments, such as a file to open. */
-  args?: string[];
-  /** If Electron is not installed, the app's windows are opened as pages of this browser context. */
-  context: BrowserContext;
+export interface Start {
+  /** `null` on macOS and Windows, where the app opens on the user's own screen. */
+  screen: Screen | null;
+  env: Record<string, string | undefined>;
+  args: string[];
+  cwd?: string | undefined;
+  reducedMotion?: 'reduce' | 'no-preference' | null | undefined;
 }
 
-/**
- * The `electron` module as a test sees it in the main process. The stand-in for Electron adds `seen`, which records the
- * app's calls, and `release`.
- */
-export type Main = typeof Electron & Pick<typeof import('./electron.ts'), 'seen' | 'release'>;
+const apps = new WeakMap<Page, DesktopApp>();
 
-/** The built desktop app while a test uses it: in Electron, or in Node with the stand-in for Electron. */
-export interface DesktopApp {
-  /**
-   * Waits for a window and returns its page. `index` counts the windows in the order in which they were opened, from 0.
-   */
-  window(index?: number): Promise<Page>;
-  /** Runs a function in the main process. The function is sent as text, so it can use only its two arguments. */
-  evaluate<R, A = null>(run: (electron: Main, arg: A) => R | Promise<R>, arg?: A): Promise<R>;
-  /** The app's output, including the errors that it showed. */
-  readonly output: string;
-  /** The exit code of the app. */
-  readonly ended: Promise<number | null>;
-  /** Quits the app if it still runs. Like SIGTERM, this shows no confirmation dialog. */
-  quit(): Promise<void>;
-}
-
-const program = findElectron(root);
-/**
- * Whether Electron is installed. If not, tests use the stand-in in ./electron.ts. Only the stand-in records the app's
- * calls in `seen`.
- */
-export const hasElectron = program !== null;
-
-export async function startDesktop(start: Start): Promise<DesktopApp> {
-  return program === null ? startStandIn(start) : startElectron(program, start);
-}
-
-/** What the stand-in for Electron runs: the Node executable (`execPath`) and the built main script (`main`). */
-interface Build {
-  execPath: string;
-  main: string;
-  onOutput?: (text: string) => void;
-}
-
-/** Starts the app with the stand-in for Electron, even if Electron is installed. */
-export function startStandIn(
-  start: Start,
-  build: Build = { execPath: process.execPath, main: join(root, 'out/main/desktop.js') },
-): DesktopApp {
-  return new StandIn(start, build);
-}
-
-async function startElectron(executablePath: string, { workspace, env, args = [] }: Start): Promise<DesktopApp> {
-  const electron = await _electron.launch({
-    executablePath,
-    args: [root, '--workspace', workspace, ...args],
-    env: { ...(process.env as Record<string, string>), ...env },
-  });
-  const ended = once(electron.process(), 'exit').then(([code]) => code as number | null);
-  const opened = [...electron.windows()];
-  electron.on('window', (page) => opened.push(page));
-  let output = '';
-  electron.process().stderr?.on('data', (part: Buffer) => (output += part.toString()));
-  return {
-    ended,
-    get output() {
-      return output;
-    },
-    window: async (index = 0) => {
-      while (opened.length <= index) await electron.waitForEvent('window');
-      return opened[index] as Page;
-    },
-    evaluate: (run, arg) => electron.evaluate(run as never, (arg ?? null) as never),
-    // Ignores errors, because the app may already have exited.
-    quit: async () => {
-      await electron.evaluate(() => void process.emit('SIGTERM')).catch(() => undefined);
-      await electron.close().catch(() => undefined);
-    },
-  };
-}
-
-type Load = Extract<FromApp, { t: 'load' }>;
-
-class StandIn implements DesktopApp {
-  readonly ended: Promise<number | null>;
+/** The built desktop app in Electron, with Chromium's sandbox. */
+export class DesktopApp {
+  /** What the app has written to stderr since Playwright has connected. */
   output = '';
-  readonly #context: BrowserContext;
+  readonly ended: Promise<number | null>;
+  readonly #electron: ElectronApplication;
   readonly #process: ChildProcess;
-  readonly #pages = new Map<number, Page>();
-  readonly #opened: PromiseWithResolvers<Page>[] = [];
-  readonly #waiting = new Map<number, PromiseWithResolvers<never>>();
-  readonly #frames = new Map<number, unknown[][]>();
-  readonly #withheld: ReadonlySet<Withheld>;
-  /** For each window whose page has crashed, what is needed to load it again. Playwright cannot reload such a page. */
-  readonly #crashed = new Map<number, Load>();
-  #loads = 0;
-  #nextId = 1;
+  readonly #start: Start;
+  readonly #pages: Page[] = [];
 
-  constructor({ workspace, env, args = [], context }: Start, { execPath, main, onOutput }: Build) {
-    this.#context = context;
-    this.#withheld = withheldIn({ ...process.env, ...env });
-    const answer = join(import.meta.dirname, 'answer-electron.ts');
-    this.#process = fork(main, ['--workspace', workspace, ...args], {
-      execPath,
-      execArgv: ['--import', answer],
-      env: { ...process.env, NODE_NO_WARNINGS: '1', ...env },
-      serialization: 'advanced',
-      stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
+  static async start(start: Start, actionTimeout: number): Promise<DesktopApp> {
+    const { executablePath, args, ...options } = commandOf(start);
+    const electron = await _electron.launch({
+      executablePath,
+      args,
+      ...options,
+      chromiumSandbox: true,
+      colorScheme: null,
+      timeout: actionTimeout,
     });
-    this.#process.stderr?.on('data', (part: Buffer) => {
-      this.output += part.toString();
-      onOutput?.(part.toString());
-    });
-    this.ended = once(this.#process, 'exit').then(([code]) => code as number | null);
-    this.#process.on('message', (message: FromApp) => void this.#take(message));
-    void this.ended.then(() => {
-      for (const { reject } of this.#waiting.values()) reject(new Error('The app has ended'));
-    });
+    electron.context().setDefaultTimeout(actionTimeout);
+    return new DesktopApp(electron, start);
   }
 
-  window(index = 0): Promise<Page> {
-    return (this.#opened[index] ??= Promise.withResolvers()).promise;
+  /** The app that shows a page; `undefined` for the page of a browser. */
+  static of(page: Page): DesktopApp | undefined {
+    return apps.get(page);
   }
 
-  evaluate<R, A = null>(run: (electron: Main, arg: A) => R | Promise<R>, arg?: A): Promise<R> {
-    return this.#ask((id) => ({ t: 'evaluate', id, source: String(run), arg: arg ?? null }));
+  private constructor(electron: ElectronApplication, start: Start) {
+    this.#electron = electron;
+    this.#process = electron.process();
+    this.#start = start;
+    this.ended = once(electron.process(), 'exit').then(([code]) => code as number | null);
+    electron.process().stderr?.on('data', (part: Buffer) => (this.output += part.toString()));
+    const add = (page: Page): void => void (this.#pages.push(page), apps.set(page, this));
+    electron.windows().forEach(add);
+    electron.on('window', add);
   }
 
+  /** Waits for a window, by the order in which they were opened. */
+  async window(index = 0): Promise<Page> {
+    while (this.#pages.length <= index) await this.#electron.waitForEvent('window');
+    const page = this.#pages[index] as Page;
+    await page.emulateMedia({ reducedMotion: this.#start.reducedMotion ?? null });
+    // Chromium drops the keys that come before its first frame.
+    await page.waitForFunction(() => performance.getEntriesByType('paint').length > 0);
+    return page;
+  }
+
+  /** Runs a function in the main process. The function is sent as text, so it can use only its two arguments. */
+  evaluate<R, A = null>(run: (electron: typeof Electron, arg: A) => R | Promise<R>, arg?: A): Promise<R> {
+    return this.#electron.evaluate(run as never, (arg ?? null) as never);
+  }
+
+  /** Starts the program a second time, as a file manager does, and waits until that has handed over to this app. */
+  async startAgain(...opened: string[]): Promise<void> {
+    const { executablePath, args, ...options } = commandOf({
+      ...this.#start,
+      args: [...this.#start.args.slice(0, 2), ...opened],
+    });
+    await once(spawn(executablePath, args, { ...options, stdio: 'ignore' }), 'exit');
+  }
+
+  async resize(page: Page, size: { width: number; height: number }): Promise<void> {
+    const window = await this.#electron.browserWindow(page);
+    await window.evaluate((one: Electron.BrowserWindow, { width, height }) => one.setContentSize(width, height), size);
+    await page.waitForFunction((width) => innerWidth === width, size.width);
+  }
+
+  /** The middle of an element on the screen, for the real mouse. */
+  async placeOf(element: Locator): Promise<{ x: number; y: number }> {
+    await element.hover();
+    const window = await this.#electron.browserWindow(element.page());
+    const { x, y } = await window.evaluate((one: Electron.BrowserWindow) => one.getContentBounds());
+    const box = await element.boundingBox();
+    if (box === null) throw new Error('The element is not visible');
+    return { x: x + box.x + box.width / 2, y: y + box.y + box.height / 2 };
+  }
+
+  /** Does something that opens the system's dialog for saving, accepts the name that it offers, and returns the path. */
+  async save(ask: () => Promise<unknown>, folder: string): Promise<string> {
+    const { screen } = this.#start;
+    await mkdir(folder, { recursive: true });
+    if (screen === null) {
+      await this.evaluate(({ dialog }) => {
+        dialog.showSaveDialog = (...args: unknown[]) => {
+          const filePath = ((globalThis as Saving).savedAs = (args.at(-1) as { defaultPath: string }).defaultPath);
+          return Promise.resolve({ canceled: false, filePath });
+        };
+      });
+      await ask();
+      await expect.poll(() => this.evaluate(() => (globalThis as Saving).savedAs)).toBeDefined();
+      return this.evaluate(() => (globalThis as Saving).savedAs ?? '');
+    }
+    await ask();
+    const title = await screen.focused(/^Save /);
+    await expect(async () => {
+      await screen.press('alt+s');
+      await expect.poll(() => screen.windows('^Save '), { timeout: 3_000 }).toEqual([]);
+    }).toPass();
+    return join(folder, title.slice('Save '.length));
+  }
+
+  /** Saves a picture of the focused window, with the buttons that the system draws. */
+  async photograph(file: string): Promise<void> {
+    const { screen } = this.#start;
+    await screen?.photograph(file, await screen.run('xdotool', 'getactivewindow'));
+  }
+
+  /** Ends the app if it still runs, without a question. */
   async quit(): Promise<void> {
-    // Asks the app to quit with a message. `disconnect()` is not reliable: Node never closes the IPC channel if part of
-    // a message has just arrived.
-    this.#notify({ t: 'quit' });
+    this.#process.kill('SIGTERM');
     await this.ended;
   }
-
-  #notify(message: ToApp): void {
-    // Ignores a send error: the app may have exited already, which `ended` reports.
-    this.#process.send(message, () => undefined);
-  }
-
-  #ask<T>(question: (id: number) => ToApp): Promise<T> {
-    const id = this.#nextId++;
-    const answer = Promise.withResolvers<never>();
-    this.#waiting.set(id, answer);
-    this.#notify(question(id));
-    return answer.promise;
-  }
-
-  async #take(message: FromApp): Promise<void> {
-    switch (message.t) {
-      case 'load':
-        return this.#load(message);
-      case 'deliver':
-        return this.#deliver(message.window, message.args);
-      case 'press':
-        return this.#pages.get(message.window)?.keyboard.press(message.keys);
-      case 'reload': {
-        const crashed = this.#crashed.get(message.window);
-        this.#crashed.delete(message.window);
-        await (crashed ? this.#load(crashed) : this.#pages.get(message.window)?.reload());
-        return;
-      }
-      case 'close':
-        return this.#pages.get(message.window)?.close();
-      case 'page':
-      case 'evaluated':
-        this.#waiting.get(message.id)?.resolve(('value' in message ? message.value : message) as never);
-        break;
-      case 'failed':
-        this.#waiting.get(message.id)?.reject(new Error(message.error));
-        break;
-    }
-    this.#waiting.delete(message.id);
-  }
-
-  async #load(load: Load): Promise<void> {
-    const { window, url, preload } = load;
-    const index = this.#loads++;
-    const page = await this.#context.newPage();
-    this.#pages.set(window, page);
-    page.on('crash', () => {
-      this.#crashed.set(window, load);
-      this.#notify({ t: 'crashed', window });
-    });
-    await page.route(`${ORIGIN}/**`, async (route) => {
-      const request = route.request();
-      const isNavigation = request.isNavigationRequest() && request.frame() === page.mainFrame();
-      const isScript = request.resourceType() === 'script';
-      if (this.#withheld.has('page') || (isScript && this.#withheld.has('scripts'))) return route.abort();
-      const asked = request.url().replace(ORIGIN, 'jetlab://app');
-      const question = (id: number): ToApp => ({ t: 'request', id, window, url: asked, isNavigation });
-      const answer = await this.#ask<Extract<FromApp, { t: 'page' }>>(question).catch(() => null);
-      // Aborts the request if the app gave no answer, which happens when a page still loads while the app exits.
-      if (answer === null) return route.abort();
-      if (isNavigation) this.#notify({ t: 'navigated', window });
-      return route.fulfill({ status: answer.status, headers: answer.headers, body: Buffer.from(answer.body) });
-    });
-    await page.exposeBinding('toMainProcess', ({ frame }, channel: string, args: unknown[]) =>
-      this.#notify({
-        t: 'ipc',
-        window,
-        channel,
-        args,
-        url: frame.url().replace(ORIGIN, 'jetlab://app'),
-        isMainFrame: frame === page.mainFrame(),
-      }),
-    );
-    await page.exposeBinding('openWindow', ({ frame }, path: string, frameName: string) => {
-      const url = new URL(path, frame.url()).href.replace(ORIGIN, 'jetlab://app');
-      this.#notify({ t: 'window-open', window, url, frameName });
-    });
-    await page.addInitScript(preloaded(readFileSync(preload, 'utf8')));
-    if (this.#withheld.has('frames')) await page.addInitScript('globalThis.requestAnimationFrame = () => 0');
-    const response = await page.goto(url.replace('jetlab://app', ORIGIN), { timeout: 0 }).catch(() => null);
-    this.#notify({ t: response === null ? 'load-failed' : 'loaded', window });
-    (this.#opened[index] ??= Promise.withResolvers()).resolve(page);
-  }
-
-  /**
-   * Delivers the main process's IPC messages (frames) to a page, in order. Frames that arrive during a delivery are
-   * sent afterwards as one batch.
-   */
-  async #deliver(window: number, args: unknown[]): Promise<void> {
-    const waiting = this.#frames.get(window);
-    if (waiting !== undefined) {
-      waiting.push(args);
-      return;
-    }
-    const batch = [args];
-    this.#frames.set(window, batch);
-    while (batch.length > 0) {
-      const next = batch.splice(0);
-      // Ignores a failure: a page that reloads or closes does not need the frames, and a new page requests them again.
-      await this.#pages
-        .get(window)
-        ?.evaluate((frames) => (globalThis as unknown as PageWithPreload).fromMainProcess?.(frames), next)
-        .catch(() => undefined);
-    }
-    this.#frames.delete(window);
-  }
 }
 
-interface PageWithPreload {
-  fromMainProcess?: (frames: unknown[][]) => void;
+interface Saving {
+  savedAs?: string;
 }
 
-/** Wraps the built preload script with fakes of `contextBridge` and `ipcRenderer`, so that it runs in a normal page. */
-function preloaded(script: string): string {
-  return `(() => {
-    const listeners = new Set();
-    globalThis.fromMainProcess = (frames) => {
-      for (const args of frames) for (const listener of listeners) listener({}, ...args);
-    };
-    const electron = {
-      contextBridge: { exposeInMainWorld: (name, value) => (globalThis[name] = value) },
-      ipcRenderer: {
-        send: (channel, ...args) => void globalThis.toMainProcess(channel, args),
-        on: (_channel, listener) => listeners.add(listener),
-        off: (_channel, listener) => listeners.delete(listener),
-      },
-    };
-    globalThis.open = (url, name) => (globalThis.openWindow(url, name), null);
-    ((require, process) => {
-      ${script}
-    })(() => electron, { platform: ${JSON.stringify(process.platform)} });
-  })()`;
+export function commandOf({ screen, env, args, cwd = root }: Start) {
+  const executablePath = findElectron(root);
+  if (executablePath === null) throw new Error('Electron is not installed');
+  const all = Object.entries({ ...process.env, ...screen?.env, ...env }).filter(([, value]) => value !== undefined);
+  return { executablePath, args: [root, ...args], cwd, env: Object.fromEntries(all) as Record<string, string> };
 }

@@ -3,6 +3,8 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { packageBin } from '../console/package-bin.ts';
 import { runQuietly, runVisibly } from '../console/run.ts';
+import { whyNoDesktop } from '../desktop/can-run.ts';
+import { ordinaryUser } from '../desktop/ordinary-user.ts';
 import { explainFetchFailure, fetchChromium, fetchServerProgram } from '../fetch.ts';
 import { BuildFailed, ensureBuilt } from '../launch/built-app.ts';
 import { formatTally, readTally, reportFile } from './reports.ts';
@@ -46,8 +48,7 @@ async function prepare(suites: readonly SuiteName[]): Promise<boolean> {
   if (suites.every((suite) => suite === 'unit')) return true;
   try {
     await fetchServerProgram();
-    // The suite `package` needs Chromium too, to show the page of the packed app.
-    if (suites.some((suite) => SUITES[suite].runner === 'playwright' || suite === 'package')) await fetchChromium();
+    if (suites.some((suite) => SUITES[suite].runner === 'playwright')) await fetchChromium();
     await ensureBuilt(root);
     return true;
   } catch (error) {
@@ -59,7 +60,25 @@ async function prepare(suites: readonly SuiteName[]): Promise<boolean> {
 /** Runs a suite and returns its line for the summary. */
 async function runSuite(run: Run): Promise<string> {
   console.log(`\n== ${run.suite} tests ==`);
-  return summarize(run, await runVisibly(process.execPath, commandOf(run), { cwd: root, env: envOf(run) }));
+  // Specs that are named by path can be of any suite, and some of those need a browser.
+  const wantsElectron =
+    ['desktop', 'pictures'].includes(run.suite) || (run.suite === 'e2e' && projectsOf(run).length === 1);
+  const obstacle = wantsElectron ? whyNoDesktop(root) : null;
+  if (run.suite === 'desktop' && obstacle !== null) {
+    process.exitCode = 1;
+    return `FAILED desktop: cannot run, because ${obstacle}`;
+  }
+  if (wantsElectron && obstacle === null) {
+    const written = ['test-results', ...(run.suite === 'pictures' ? ['resources/screenshots'] : [])];
+    using user = ordinaryUser(
+      { ...envOf(run), JETLAB_TEST_ELECTRON: '1' },
+      written.map((folder) => join(root, folder)),
+    );
+    const code = await runVisibly(process.execPath, commandOf(run), { cwd: root, ...user.as });
+    return `${summarize(run, code)}, in Electron`;
+  }
+  const line = summarize(run, await runVisibly(process.execPath, commandOf(run), { cwd: root, env: envOf(run) }));
+  return obstacle === null ? line : `${line}, in a browser. Skipped the desktop app, because ${obstacle}`;
 }
 
 /** Like `runSuite`, on half of the cores. Prints its output when the other suite has ended. */

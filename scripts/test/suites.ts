@@ -11,7 +11,11 @@ export interface Suite {
 export const SUITES = {
   unit: { tests: 'all rules; needs no server', runner: 'vitest', projects: ['unit', 'window'] },
   server: { tests: 'the cluster and its everyday services', runner: 'vitest', projects: ['server'] },
-  e2e: { tests: 'each main capability once, in a browser', runner: 'playwright', projects: ['everyday'] },
+  e2e: {
+    tests: 'each main capability once, in Electron or else in a browser',
+    runner: 'playwright',
+    projects: ['everyday'],
+  },
   'server-extended': {
     tests: 'the optional features, logins, regions, old servers and workspaces, bulk imports',
     runner: 'vitest',
@@ -24,7 +28,11 @@ export const SUITES = {
     runner: 'vitest',
     projects: ['predictions'],
   },
-  desktop: { tests: 'windows, menu and tray of the desktop app', runner: 'playwright', projects: ['desktop'] },
+  desktop: {
+    tests: 'windows, menus, dialogs and tray, in Electron on Linux',
+    runner: 'playwright',
+    projects: ['desktop'],
+  },
   accessibility: { tests: 'every screen against WCAG AA', runner: 'playwright', projects: ['accessibility'] },
   package: { tests: 'the npm archive, the packed app and jetlab/cluster', runner: 'vitest', projects: ['package'] },
   long: {
@@ -32,7 +40,8 @@ export const SUITES = {
     runner: 'vitest',
     projects: ['long'],
   },
-  installers: { tests: '.deb, .rpm and image; needs root on Debian', runner: 'vitest', projects: ['installers'] },
+  deb: { tests: 'the .deb with its window in a new system; needs root on Debian', runner: 'vitest', projects: ['deb'] },
+  installers: { tests: '.rpm and image; needs root on Debian', runner: 'vitest', projects: ['installers'] },
   pictures: { tests: 'makes the pictures of the manual again', runner: 'playwright', projects: ['pictures'] },
 } as const satisfies Record<string, Suite>;
 
@@ -48,7 +57,10 @@ export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'e2e'];
 /** What `npm run test:all` runs. */
 export const ALL: readonly SuiteName[] = Object.keys(SUITES)
   .filter(isSuiteName)
-  .filter((name) => name !== 'installers' && name !== 'pictures');
+  .filter((name) => !['deb', 'installers', 'pictures'].includes(name));
+
+/** The suites that CI runs whole after `npm test`. */
+export const IN_CI: readonly SuiteName[] = ['desktop', 'deb'];
 
 /** The suites of which CI runs a part. */
-export const SLOW: readonly SuiteName[] = ALL.filter((name) => !EVERYDAY.includes(name));
+export const SLOW: readonly SuiteName[] = ALL.filter((name) => ![...EVERYDAY, ...IN_CI].includes(name));

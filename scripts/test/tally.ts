@@ -2,7 +2,7 @@ import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readFailures } from './failures.ts';
 import { readTally, reportFile } from './reports.ts';
-import { EVERYDAY, SLOW } from './suites.ts';
+import { EVERYDAY, IN_CI, SLOW } from './suites.ts';
 
 /*
  *   tally.ts OTHER_FAILURES
@@ -14,7 +14,7 @@ import { EVERYDAY, SLOW } from './suites.ts';
 
 const root = join(import.meta.dirname, '../..');
 const [otherFailures] = process.argv.slice(2);
-const suites = [...EVERYDAY, ...SLOW.filter((suite) => existsSync(join(root, reportFile(suite))))];
+const suites = [...EVERYDAY, ...[...IN_CI, ...SLOW].filter((suite) => existsSync(join(root, reportFile(suite))))];
 let passed = 0;
 let skipped = 0;
 let failed = Number(otherFailures);

@@ -72,8 +72,7 @@ test('wiping a node needs a hold and its typed name, and lists the affected stre
   await expect(app.cluster.node('n3')).toHaveAccessibleName(/, Up/);
 });
 
-test('an open tab comes back after the app was killed, with a complete timeline', async ({ app, lab }, info) => {
-  test.skip(info.project.name === 'desktop', 'the desktop window is the host itself');
+test('an open tab comes back after the app was killed, with a complete timeline', async ({ app, lab }) => {
   await app.ready();
   await app.cluster.kill('n2');
 
@@ -105,8 +104,7 @@ test('a hold ends when the pointer leaves, but not when the button moves away', 
   await mouse.up();
 });
 
-test('a window from before an update says so, and a reload shows the screen', async ({ lab, page }, info) => {
-  test.skip(info.project.name === 'desktop', 'the desktop window ends with its host');
+test('a window from before an update says so, and a reload shows the screen', async ({ lab, page }) => {
   // Simulates an update, after which the old chunk names no longer exist.
   await page.route('**/assets/SettingsScreen-*.js', (route) => route.fulfill({ status: 404 }));
   await page.goto(lab.url.replace('/#', '/settings#'));

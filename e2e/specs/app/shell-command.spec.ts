@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { testServerProgram } from '#broker/testing/index.ts';
 import { expect, test } from '../../fixtures.ts';
 
-test('Settings makes jetlab a command of the shell, and takes that back', async ({ lab, page }, info) => {
-  test.skip(info.project.name === 'desktop' || process.platform === 'win32', 'It gives the web host a home of its own');
+test('Settings makes jetlab a command of the shell, and takes that back', async ({ lab, page }) => {
+  test.skip(process.platform === 'win32', 'It needs a POSIX shell');
   const home = join(lab.workspace, 'home');
   mkdirSync(join(home, 'bin'), { recursive: true });
   symlinkSync(process.execPath, join(home, 'bin/node'));

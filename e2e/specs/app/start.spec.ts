@@ -1,7 +1,6 @@
 import { expect, test } from '../../fixtures.ts';
 
-test('a window that waits for its host raises no alarm, and says so only after a while', async ({ app }, info) => {
-  test.skip(info.project.name === 'desktop', 'The desktop app opens its window when the host is there');
+test('a window that waits for its host raises no alarm, and says so only after a while', async ({ app }) => {
   const { page } = app;
   const health = page.getByRole('group', { name: 'Cluster health' });
   const note = page.getByText('Connecting to Jetlab’s host.');

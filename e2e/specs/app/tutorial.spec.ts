@@ -2,6 +2,7 @@ import { execFile, spawn } from 'node:child_process';
 import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
+import { DesktopApp } from '../../desktop/desktop-app.ts';
 import { expect, test } from '../../fixtures.ts';
 import { CanvasPage } from '../../pages/canvas-page.ts';
 import { savePicture } from '../../pages/save-picture.ts';
@@ -52,7 +53,8 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   await expect.poll(() => printed).toContain('order 1: failed (jetstream is not enabled)');
 
   // Continues in a narrow window, which is the harder case: panels cover the content and the nodes have little room.
-  await page.setViewportSize({ width: 1100, height: 760 });
+  const narrow = { width: 1100, height: 760 };
+  await (DesktopApp.of(page)?.resize(page, narrow) ?? page.setViewportSize(narrow));
 
   await test.step('draws', async () => {
     await press(next('Draw a system'));
@@ -98,8 +100,11 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
 
   await test.step('reads what happened', async () => {
     await expect(page.getByRole('region', { name: 'Your programs' })).toContainText(/had no ack for/);
-    await app.timeline.choose(/Gap of checkout/);
-    await expect(page.getByRole('complementary', { name: 'Event' })).toContainText(/Caused by/);
+    // The program also had a gap before the stream existed. That of the kill can take a moment to appear.
+    await expect(async () => {
+      await app.timeline.choose(/Gap of checkout/);
+      await expect(page.getByRole('complementary', { name: 'Event' })).toContainText(/Caused by/, { timeout: 2_000 });
+    }).toPass();
     await page.keyboard.press('Escape');
     await page.getByRole('link', { name: next('Election'), exact: true }).click();
     await expect(page.getByRole('main')).toContainText(/n\d becomes leader of ORDERS/);

@@ -1,12 +1,7 @@
 import { expect, test } from '../../fixtures.ts';
 import { App } from '../../pages/app.ts';
 
-test('two windows show the same lab, and a crash of one does not affect the other', async ({
-  app,
-  lab,
-  page,
-}, info) => {
-  test.skip(info.project.name === 'desktop', 'the desktop window is the host itself');
+test('two windows show the same lab, and a crash of one does not affect the other', async ({ app, lab, page }) => {
   const secondPage = await page.context().newPage();
   await secondPage.goto(lab.url);
   const second = new App(secondPage);

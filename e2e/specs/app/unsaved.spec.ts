@@ -16,8 +16,7 @@ async function reloadAsks(page: Page, choice: 'accept' | 'dismiss'): Promise<boo
 test('a reload keeps unsaved requests, stores no secret, and asks before it loses another text', async ({
   app,
   lab,
-}, info) => {
-  test.skip(info.project.name === 'desktop', 'the desktop app asks with its own dialog');
+}) => {
   const { page } = app;
   const text = page.getByRole('textbox', { name: 'Text of request.yaml' });
   const stored = () => page.evaluate<string>('JSON.stringify([{ ...sessionStorage }, { ...localStorage }])');

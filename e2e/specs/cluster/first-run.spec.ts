@@ -1,6 +1,7 @@
+import { DesktopApp } from '../../desktop/desktop-app.ts';
 import { expect, test } from '../../fixtures.ts';
 
-test('Settings show the server version, and a stopped cluster starts again', async ({ app, lab }, info) => {
+test('Settings show the server version, and a stopped cluster starts again', async ({ app, lab }) => {
   await app.ready();
 
   await test.step('Settings show the version of the server and how it was verified', async () => {
@@ -9,9 +10,8 @@ test('Settings show the server version, and a stopped cluster starts again', asy
     await expect(about.getByRole('button', { name: /^Copy 2\.\d+\.\d+/ })).toBeVisible();
     await expect(about).toContainText(/Verified by(signature|published|version)/);
     // Menu, tray and open-at-login exist only in the desktop app.
-    const isDesktop = info.project.name === 'desktop';
-    await expect(app.page.getByRole('region', { name: 'Desktop app' })).toHaveCount(isDesktop ? 1 : 0);
-    await expect(app.page.getByRole('button', { name: 'Menu', exact: true })).toHaveCount(isDesktop ? 1 : 0);
+    await expect(app.page.getByRole('region', { name: 'Desktop app' })).toHaveCount(0);
+    await expect(app.page.getByRole('button', { name: 'Menu', exact: true })).toHaveCount(0);
   });
 
   await test.step('Settings let Prometheus read the metrics, on the port that the user chooses', async () => {
@@ -57,7 +57,7 @@ test('a guide leads a new user to a failover, and a reload keeps the screen @eve
   await expect(guide).toContainText(/n\d leads FAILOVER\. Hold its Kill/);
   await app.ready();
 
-  if (info.project.name === 'desktop') return; // The desktop app has no address bar.
+  if (DesktopApp.of(app.page)) return; // The desktop app has no address bar.
   await app.open('Streams');
   await app.streams.openForm();
   await app.page.reload();

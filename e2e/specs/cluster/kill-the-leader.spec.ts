@@ -3,6 +3,7 @@ import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from '../../fixtures.ts';
 import { meetsAA } from '../../pages/meets-aa.ts';
+import { savedFile } from '../../pages/saved-file.ts';
 
 // This test runs with animations.
 test.use({ contextOptions: { reducedMotion: 'no-preference' } });
@@ -51,12 +52,9 @@ test('a user kills the leader of a stream under load and sees the election and t
   await candidacies.last().click();
   await expect(app.page.getByRole('img', { name: new RegExp(`^${second} votes for itself`) })).toBeVisible();
   await meetsAA(app.page, 'election');
-  // Waits for the download without a timeout of its own: encoding the clip takes seconds of CPU time, which can be
-  // minutes while other tests run. The test's timeout still applies.
-  const clip = app.page.waitForEvent('download', { timeout: 0 });
   await app.page.getByRole('button', { name: 'Save for a slide' }).click();
-  await app.page.getByRole('menuitem', { name: /GIF/ }).click();
-  expect((await readFile(await (await clip).path())).subarray(0, 6).toString()).toBe('GIF89a');
+  const clip = await savedFile(app.page, lab, () => app.page.getByRole('menuitem', { name: /GIF/ }).click());
+  expect((await readFile(clip.path)).subarray(0, 6).toString()).toBe('GIF89a');
   await app.page.getByRole('link', { name: 'Topology', exact: true }).click();
 
   await app.open('Streams');

@@ -4,11 +4,7 @@ import { expect, test } from '../../fixtures.ts';
 import { hold } from '../../pages/hold.ts';
 import { meetsAA } from '../../pages/meets-aa.ts';
 
-test('an architect adds partitions, kills a worker, and reads that each key kept its order', async ({
-  app,
-  lab,
-}, info) => {
-  test.skip(info.project.name === 'desktop', 'it has no address bar');
+test('an architect adds partitions, kills a worker, and reads that each key kept its order', async ({ app, lab }) => {
   const { page } = app;
   await app.ready();
   await mkdir(join(lab.workspace, 'designs'), { recursive: true });

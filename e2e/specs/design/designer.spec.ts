@@ -1,8 +1,12 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from '../../fixtures.ts';
+import { savedFile } from '../../pages/saved-file.ts';
 
-test('a user creates, fixes, applies, loads, changes and exports a design by keyboard @everyday', async ({ app }) => {
+test('a user creates, fixes, applies, loads, changes and exports a design by keyboard @everyday', async ({
+  app,
+  lab,
+}) => {
   const { page } = app;
   const { keyboard } = page;
   await app.ready();
@@ -88,10 +92,8 @@ test('a user creates, fixes, applies, loads, changes and exports a design by key
   await expect(page.getByRole('heading', { name: 'Plan applied' })).toBeVisible();
 
   await app.command('Export the design');
-  const saved = page.waitForEvent('download');
   await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Save apply.sh' }).focus();
-  await keyboard.press('Enter');
-  expect((await saved).suggestedFilename()).toBe('apply.sh');
+  expect((await savedFile(page, lab, () => keyboard.press('Enter'))).name).toBe('apply.sh');
   await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Format' }).press('Enter');
   await page.getByRole('option', { name: /\.conf/ }).press('Enter');
   await expect(page.getByText('The export enables JetStream for each account.')).toBeVisible();

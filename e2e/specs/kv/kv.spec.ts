@@ -9,11 +9,7 @@ const ROUTE = 'vehicle.truck-0417.route';
 test('a user browses a bucket, merges edits, restores revisions, and watches and imports keys', async ({
   app,
   lab,
-}, info) => {
-  test.skip(
-    info.project.name === 'desktop',
-    'An application is connected beside the window: the web host tells its ports',
-  );
+}) => {
   await app.ready();
   await app.open('KV');
   await app.page.getByRole('button', { name: 'Create fleet-state example' }).click();

@@ -1,8 +1,9 @@
 import { randomBytes } from 'node:crypto';
-import { readdir, readFile, writeFile } from 'node:fs/promises';
+import { readdir, readFile, writeFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { connect } from '@nats-io/transport-node';
 import type { Locator } from '@playwright/test';
+import { DesktopApp } from '../../desktop/desktop-app.ts';
 import { expect, test } from '../../fixtures.ts';
 import type { App } from '../../pages/app.ts';
 import { meetsAA } from '../../pages/meets-aa.ts';
@@ -15,11 +16,7 @@ const UPLOAD_MS = 150_000;
 test('a user uploads, renames and restores objects, and cannot download a damaged one @everyday', async ({
   app,
   lab,
-}, info) => {
-  test.skip(
-    info.project.name === 'desktop',
-    'An application is connected beside the window: the web host tells its ports',
-  );
+}) => {
   await newBucket(app, 'assets');
   const photo = await readFile(join(import.meta.dirname, '../../../resources/icons/icon.png'));
   await app.page.getByLabel('Files to upload').setInputFiles([
@@ -64,9 +61,12 @@ test('a user uploads, renames and restores objects, and cannot download a damage
   await expect(inspector(app)).toContainText('the second page');
 
   await object(app, 'big.bin').click();
-  await inspector(app).getByRole('button', { name: 'Download' }).click();
+  const press = () => inspector(app).getByRole('button', { name: 'Download' }).click();
+  const download = () => DesktopApp.of(app.page)?.save(press, lab.downloads) ?? press();
+  await download();
   await expect(transfers(app)).toContainText('digest verified');
   expect(await readdir(lab.downloads)).toEqual(['big.bin']);
+  await rm(join(lab.downloads, 'big.bin'));
   const connection = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
   const sequence = /(\d+) to \d+/.exec(
     (await inspector(app)
@@ -75,9 +75,9 @@ test('a user uploads, renames and restores objects, and cannot download a damage
   )?.[1];
   await connection.request('$JS.API.STREAM.MSG.DELETE.OBJ_assets', JSON.stringify({ seq: Number(sequence) + 1 }));
   await connection.close();
-  await inspector(app).getByRole('button', { name: 'Download' }).click();
+  await download();
   await expect(transfers(app)).toContainText('big.bin in assets is damaged: 5 of 6 chunks are there');
-  expect(await readdir(lab.downloads)).toEqual(['big.bin']);
+  expect(await readdir(lab.downloads)).toEqual([]);
 
   await app.open('Objects');
   await expect(transfers(app)).toContainText('big.bin in assets');

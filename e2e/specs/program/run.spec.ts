@@ -5,8 +5,7 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 
 const ROOT = join(import.meta.dirname, '../../..');
 
-test('a user agrees to the commands, reads the output, and tries a corrected handler', async ({ app, lab }, info) => {
-  test.skip(info.project.name === 'desktop', 'the desktop app opens a project in another process');
+test('a user agrees to the commands, reads the output, and tries a corrected handler', async ({ app, lab }) => {
   const { page } = app;
   const [shop, workspace] = [join(lab.workspace, 'shop'), join(lab.workspace, 'projects/shop-1')];
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });

@@ -3,8 +3,7 @@ import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from '../../fixtures.ts';
 
-test('a time in which Jetlab stood still is a blank in the line of a program', async ({ app, lab }, { project }) => {
-  test.skip(project.name === 'desktop', 'The window would stand still too');
+test('a time in which Jetlab stood still is a blank in the line of a program', async ({ app, lab }) => {
   test.skip(process.platform === 'win32', 'Windows has no SIGSTOP');
   await app.ready();
   const { region } = app.timeline;

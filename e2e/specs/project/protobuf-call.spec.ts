@@ -11,8 +11,7 @@ const PROTO = 'syntax = "proto3"; message Scan { fixed64 id = 1; Kind kind = 2; 
 const PROJECT =
   'jetlab: project\nname: depot\nschemas: [{ subject: scan, file: scan.proto, type: Scan }, { subject: pick, file: pick.yaml }]\n';
 
-test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ app, lab }, info) => {
-  test.skip(info.project.name === 'desktop', 'the desktop app opens a project in another process');
+test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ app, lab }) => {
   const [depot, workspace] = [join(lab.workspace, 'depot'), join(lab.workspace, 'projects/depot-1')];
   for (const folder of [depot, workspace]) await mkdir(folder, { recursive: true });
   await writeFile(join(depot, 'scan.proto'), PROTO);

@@ -196,8 +196,7 @@ test('one press saves a new request under the typed name, and a refused name sav
 test('a user switches to a project, works with its schemas, services and branches, and saves a case', async ({
   app,
   lab,
-}, info) => {
-  test.skip(info.project.name === 'desktop', 'the desktop app opens a project in another process');
+}) => {
   const shop = join(lab.workspace, 'shop');
   const workspace = join(lab.workspace, 'projects/shop-1');
   await cp(join(import.meta.dirname, '../../../docs/examples/shop'), shop, { recursive: true });
@@ -335,7 +334,7 @@ test('a user switches to a project, works with its schemas, services and branche
     await expect(dialog).toContainText('a masked copy of 2 streams');
     await meetsAA(page, 'case');
     await dialog.getByRole('button', { name: 'Save the case' }).click();
-    await expect(dialog).toContainText('Wrote the case');
+    await expect(dialog).toContainText('Saved the case');
     await page.keyboard.press('Escape');
     await page.getByRole('button', { name: 'More for requests' }).click();
     await page.getByRole('menuitem', { name: 'Open a case' }).click();

@@ -7,12 +7,7 @@ import { Lab } from '../../lab.ts';
 import { App } from '../../pages/app.ts';
 import { chooseFiles } from '../../pages/choose-files.ts';
 
-test('a user replays a kill, and opens the recording in a workspace without a cluster', async ({
-  app,
-  lab,
-  page,
-}, info) => {
-  test.skip(info.project.name === 'desktop', 'two hosts in one browser');
+test('a user replays a kill, and opens the recording in a workspace without a cluster', async ({ app, lab, page }) => {
   await app.ready();
   await app.open('Streams');
   await app.page.getByRole('button', { name: 'Create ORDERS example' }).click();

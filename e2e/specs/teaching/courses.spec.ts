@@ -14,7 +14,6 @@ test.use({ viewport: { width: 1_280, height: 720 } });
 
 for (const course of COURSES.filter(({ id }) => IS_LONG || id === 'delivery')) {
   test(`a learner goes through the course ${course.title} without looking for anything`, async ({ app, lab }, info) => {
-    test.skip(info.project.name === 'desktop', 'it needs a window of a given size');
     if (IS_LONG) test.setTimeout(15 * 60_000);
     const { lesson, page } = app;
     const shoot = (name: string) => IS_LONG && page.screenshot({ path: info.outputPath(`${name}.png`) });

@@ -1,11 +1,7 @@
 import { expect, test } from '../../fixtures.ts';
 import { App } from '../../pages/app.ts';
 
-test('the audience window follows screen, spotlight, captions, replay and the blank screen', async ({
-  app,
-  page,
-}, info) => {
-  test.skip(info.project.name === 'desktop', 'the audience’s window of the desktop is a window of its own');
+test('the audience window follows screen, spotlight, captions, replay and the blank screen', async ({ app, page }) => {
   await app.ready();
   await app.page.keyboard.press('ControlOrMeta+Shift+p');
   await expect(page.locator('html')).toHaveAttribute('data-projector');

@@ -28,8 +28,7 @@ const NODES = '[role="group"][data-point^="node."]';
 const BACK_ROW = 1 / 36;
 
 const test = base.extend<{ host: HostSocket }>({
-  host: async ({ lab, app }, provide, info) => {
-    base.skip(info.project.name === 'desktop', 'it needs windows of a given size');
+  host: async ({ lab, app }, provide) => {
     await app.ready();
     const host = await HostSocket.open(lab.url);
     await provide(host);

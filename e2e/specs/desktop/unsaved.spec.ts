@@ -1,15 +1,7 @@
 import type { Page } from '@playwright/test';
-import type { DesktopApp } from '../../desktop/desktop-app.ts';
-import { answer, asked, closeWindow } from '../../desktop/user.ts';
-import { expect, test } from '../../fixtures.ts';
+import { Boxes } from '../../desktop/boxes.ts';
+import { closeWindow, expect, test } from '../../desktop/fixtures.ts';
 import { App } from '../../pages/app.ts';
-
-const reload = (desktop: DesktopApp) =>
-  desktop.evaluate(({ BrowserWindow, Menu }) => {
-    BrowserWindow.getAllWindows()[0]?.focus();
-    const entries = Menu.getApplicationMenu()?.items.flatMap((item) => item.submenu?.items ?? []);
-    entries?.find(({ label }) => label === 'Reload')?.click();
-  });
 
 /**
  * Waits until the main process has received the page's reports of unsaved work. It opens the Settings screen and waits
@@ -24,12 +16,13 @@ const requestText = (page: Page) => page.getByRole('textbox', { name: 'Text of r
 
 test('the app asks before a reload, a close or a quit loses a text, and does what the user answers', async ({
   startApp,
+  user,
 }) => {
   const desktop = await startApp();
   const page = await desktop.window();
   const app = new App(page);
   await app.ready();
-  await answer(desktop, 'Cancel');
+  const boxes = await Boxes.of(desktop, user);
   await app.open('Requests');
   await page.getByRole('button', { name: 'New request' }).first().click();
   await requestText(page).press('ControlOrMeta+End');
@@ -37,14 +30,14 @@ test('the app asks before a reload, a close or a quit loses a text, and does wha
   await reportsArrived(app);
 
   await test.step('a reload keeps a request and asks nothing', async () => {
-    await Promise.all([page.waitForEvent('load'), reload(desktop)]);
+    await Promise.all([page.waitForEvent('load'), user.press('ctrl+r')]);
     await reportsArrived(app);
-    expect(await asked(desktop)).toBe('');
+    expect(await boxes.open()).toEqual([]);
   });
 
   await test.step('closing asks about it, also before its screen was open again', async () => {
-    await closeWindow(desktop);
-    await expect.poll(() => asked(desktop)).toMatch(/request/);
+    await closeWindow(user);
+    expect(await boxes.answer('Cancel')).toMatch(/request/);
     await app.open('Requests');
     await expect(requestText(page)).toContainText('# mine');
   });
@@ -53,14 +46,13 @@ test('the app asks before a reload, a close or a quit loses a text, and does wha
     await page.keyboard.press('ControlOrMeta+Shift+e');
     await page.getByRole('textbox', { name: 'Payload', exact: true }).fill('hello');
     await reportsArrived(app);
-    await reload(desktop);
-    await expect.poll(() => asked(desktop)).toBe('The message to publish');
-    await answer(desktop, 'Discard and continue');
-    await Promise.all([page.waitForEvent('load'), reload(desktop)]);
+    await user.press('ctrl+r');
+    const [asked] = await Promise.all([boxes.answer('Discard and continue'), page.waitForEvent('load')]);
+    expect(asked).toBe('Discard what is not saved?\nThe message to publish');
     await reportsArrived(app);
   });
 
-  await answer(desktop, 'Discard and quit');
-  await closeWindow(desktop);
+  await closeWindow(user);
+  await boxes.answer('Discard and quit');
   expect(await desktop.ended).toBe(0);
 });
