@@ -27,6 +27,10 @@ export class OpenRequests {
     this.#ledger = ledger;
   }
 
+  get isEmpty(): boolean {
+    return [...this.#bySubject.values()].every(({ open }) => open.size === 0);
+  }
+
   add(publication: Publication, id: number, open: Open): void {
     const own = this.#bySubject.get(publication.name) ?? {
       publication,

@@ -172,6 +172,7 @@ export class Player implements Requests {
     this.#schedule.pause();
     await waitUntil(() => this.#sender.unackedFirst === 0, { timeoutMs, everyMs: 10 });
     const isRead = () =>
+      this.#sender.requests.isEmpty &&
       [...ledger.lines.values()].every(({ waiting, isSubscribed }) => !isSubscribed || waiting.size === 0);
     const workMs = this.#plan.standIns
       .flatMap(({ handlers }) => handlers)
