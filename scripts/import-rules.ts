@@ -41,7 +41,7 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
         files: [`broker/${floor}/**`],
         may: [
           'node:*',
-          'npm:{zod,fflate,@nats-io/*,@peculiar/*}',
+          'npm:{zod,fflate,follow-redirects,@nats-io/*,@peculiar/*}',
           PURE_BASICS,
           models,
           ...below.map((other) => `${other}/**`),
@@ -85,7 +85,15 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
 
   {
     files: ['e2e/**'],
-    may: [...PURE, ...CONTRACTS, 'node:*', 'npm:**', 'broker/testing/**', 'scripts/**'],
+    may: [
+      ...PURE,
+      ...CONTRACTS,
+      'node:*',
+      'npm:**',
+      'broker/testing/**',
+      'scripts/**',
+      'src-main/platform/workspace/{paths,run-file}.ts',
+    ],
   },
 ];
 

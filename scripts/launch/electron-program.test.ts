@@ -1,11 +1,13 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { StepLine } from '../console/step-line.ts';
 import { fetchElectron, findElectron } from './electron-program.ts';
 
 const DAY_MS = 24 * 60 * 60_000;
+
+vi.stubEnv('ELECTRON_OVERRIDE_DIST_PATH', undefined);
 
 test('finds Electron at the path in path.txt or in the environment', async () => {
   await using place = await checkout('');

@@ -1,7 +1,7 @@
 import { contextMenu, copyAction, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
 import type { MenuGroup } from '#renderer/ui/Menu.tsx';
-import { tailSource } from './live/index.ts';
+import { tailSource } from './live/live-actions.tsx';
 import { publishMessage } from './publish/index.ts';
 
 const copySubject = copyAction<{ subject: string }>('subject.copy', 'subject', ({ subject }) => subject);
