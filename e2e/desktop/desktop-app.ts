@@ -34,14 +34,16 @@ export class DesktopApp {
     const { executablePath, args, ...options } = commandOf(start);
     const electron = await _electron.launch({
       executablePath,
-      args,
+      args: ['--require', join(import.meta.dirname, 'hold-ready.cjs'), ...args],
       ...options,
       chromiumSandbox: true,
       colorScheme: null,
       timeout: actionTimeout,
     });
     electron.context().setDefaultTimeout(actionTimeout);
-    return new DesktopApp(electron, start);
+    const app = new DesktopApp(electron, start);
+    await electron.evaluate(() => (globalThis as unknown as { letAppStart(): void }).letAppStart());
+    return app;
   }
 
   /** The app that shows a page; `undefined` for the page of a browser. */
