@@ -31,17 +31,23 @@ export class BrowserOffer {
     const asking = new AbortController();
     this.#asking.set(window, asking);
     this.#note(`${WINDOW_LINES.gaveUp}: ${WINDOW_FAILURES[failure]}.`);
+    // A page that has crashed or could not be loaded does not come by waiting.
+    const choices = [
+      ...(failure === 'crashed' || failure === 'load-failed' ? [] : ['Wait']),
+      'Try again',
+      ...(this.hasOpened ? [] : ['Open in the browser']),
+    ];
     const { response } = await showBox(window, {
       type: 'warning',
       message: 'This window cannot show Jetlab',
       detail: `The reason: ${WINDOW_FAILURES[failure]}. The cluster keeps running, and your browser can show the same screens.`,
-      buttons: [...(this.hasOpened ? [] : ['Open in the browser']), 'Try again', 'Wait'].toReversed(),
+      buttons: choices,
       cancelId: 0,
-      defaultId: this.hasOpened ? 1 : 2,
+      defaultId: choices.length - 1,
       signal: asking.signal,
     });
-    if (response === 2) return this.open(failure);
-    if (response !== 1 || window.isDestroyed()) return;
+    if (choices[response] === 'Open in the browser') return this.open(failure);
+    if (choices[response] !== 'Try again' || window.isDestroyed()) return;
     this.#asking.delete(window);
     // A page that hangs does not follow a reload.
     if (failure === 'unresponsive') window.webContents.forcefullyCrashRenderer();

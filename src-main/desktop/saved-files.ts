@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { dialog, type BrowserWindow } from 'electron';
 import { commandError } from '#basics/errors/command-errors.ts';
@@ -5,6 +6,7 @@ import type { InputOf } from '#features/contracts.ts';
 import { downloadsFolder } from '#platform/workspace/files/downloads-folder.ts';
 import { safeSegment } from '#platform/workspace/files/file-name.ts';
 import { NewFile } from '#platform/workspace/files/new-file.ts';
+import { showBox } from './message-box.ts';
 
 /** The folder in which the user has saved last, in any window. */
 let lastFolder: string | null = null;
@@ -28,12 +30,26 @@ export class SavedFiles {
     const { canceled, filePath: path } = await dialog.showSaveDialog(this.#window, {
       title: `Save ${fileName}`,
       defaultPath: join(lastFolder ?? (await downloadsFolder()), fileName),
-      properties: ['createDirectory', 'showOverwriteConfirmation'],
+      properties: ['createDirectory'],
     });
     if (canceled) return null;
     lastFolder = dirname(path);
+    // Electron's dialog does not ask on Linux.
+    if (process.platform === 'linux' && existsSync(path) && !(await this.#mayReplace(path))) return this.choose(name);
     this.#chosen.set(path, null);
     return { path };
+  }
+
+  async #mayReplace(path: string): Promise<boolean> {
+    const { response } = await showBox(this.#window, {
+      type: 'warning',
+      message: `Replace ${basename(path)}?`,
+      detail: `${dirname(path)} has a file of this name.`,
+      buttons: ['Choose another name', 'Replace'],
+      defaultId: 0,
+      cancelId: 0,
+    });
+    return response === 1;
   }
 
   /** @throws JetlabError `not-allowed` for a path that the user has not chosen, `file-unwritable` */

@@ -41,7 +41,7 @@ export function ConnectionSwitcher() {
           {connection === null ? <LabAddresses /> : <RemoteFacts />}
           {connection === null && <Slot name="lab.more" onDone={close} />}
           <Others />
-          <div className="line">
+          <div className="line wrap">
             {connection === null && (
               <Button icon="plug" onPress={() => go('/connections', close)}>
                 Connect my program

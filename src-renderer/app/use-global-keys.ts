@@ -43,6 +43,7 @@ export function useGlobalKeys(): void {
       focusNextRegion(event.shiftKey ? -1 : 1);
       return;
     }
+    if (matches(event, 'Mod+A') && !isTyping(event.composedPath()[0] ?? null)) return selectAll(event);
     const action = boundActions().find((action) => action.keys && matches(event, action.keys));
     if (!action || (isPlainKey(event) && isTyping(event.composedPath()[0] ?? null))) return;
     event.preventDefault();
@@ -57,6 +58,12 @@ export function useGlobalKeys(): void {
     addEventListener('keydown', listener);
     return () => removeEventListener('keydown', listener);
   }, []);
+}
+
+/** Outside a field, "all" is the block of code that has the focus, and never the whole window. */
+function selectAll(event: KeyboardEvent): void {
+  event.preventDefault();
+  if (event.target instanceof HTMLPreElement) getSelection()?.selectAllChildren(event.target);
 }
 
 function isPlainKey(event: KeyboardEvent): boolean {

@@ -2,6 +2,7 @@ import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import type { Screen } from '../../../scripts/desktop/screen.ts';
+import { Boxes } from '../../desktop/boxes.ts';
 import { DesktopApp } from '../../desktop/desktop-app.ts';
 import { expect, NO_SERVER, test } from '../../desktop/fixtures.ts';
 import { Lab } from '../../lab.ts';
@@ -53,6 +54,22 @@ test('a design opens in place: an edit goes to the file, and a change of the fil
   await rm(file);
   await expect(page.getByText('The file of our-shop is gone')).toBeVisible();
   await expect(page.getByRole('button', { name: /^our-shop, not saved/ })).toBeVisible();
+
+  await test.step('an edit that could not be saved outlasts a visit to another design', async () => {
+    await page.getByRole('radio', { name: 'Text' }).click();
+    await text.press('Control+End');
+    await page.keyboard.type('# unsaved');
+    await writeFile(file, `${SHOP}# theirs\n`);
+    await expect(page.getByRole('button', { name: 'Reload file' })).toBeVisible();
+    const other = join(lab.workspace, 'other.yaml');
+    await writeFile(other, SHOP);
+    await DesktopApp.of(page)?.startAgain(other);
+    await expect(page.getByRole('button', { name: /^other, saved/ })).toBeVisible();
+    await page.goBack();
+    await expect(text).toContainText('# unsaved');
+    await page.getByRole('button', { name: 'Reload file' }).click();
+    await expect(text).toContainText('# theirs');
+  });
 });
 
 test('files and links open in their screens, and a link changes nothing', async ({ startApp, lab }) => {
@@ -112,6 +129,17 @@ test('a file is saved through a titled dialog, and is called saved only when it 
   expect(await readdir(lab.downloads)).toEqual([name]);
   await page.getByRole('button', { name: 'Show in folder' }).click();
   await expect.poll(opener.opened).toEqual([lab.downloads]);
+
+  await test.step('a file of that name is replaced only after a question', async () => {
+    await writeFile(path, 'mine');
+    const desktop = DesktopApp.of(page) as DesktopApp;
+    const boxes = await Boxes.of(desktop, user);
+    await desktop.save(savePicture, lab.downloads);
+    await expect.poll(() => boxes.open()).toHaveLength(1);
+    expect(await readFile(path, 'utf8')).toBe('mine');
+    expect(await boxes.answer('Replace')).toContain(`Replace ${name}?`);
+    await expect.poll(async () => (await readFile(path)).toString('latin1', 1, 4)).toBe('PNG');
+  });
 });
 
 test('a folder becomes a project with a window of its own', async ({ startApp, user, lab }) => {

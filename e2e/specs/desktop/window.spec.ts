@@ -82,12 +82,24 @@ test('the keys and the mouse zoom, go back and forward, and open links beside th
     }
   });
 
-  await test.step('Ctrl A selects nothing of the frame', async () => {
-    await user.press('ctrl+a');
-    await expect.poll(() => page.evaluate(() => getSelection()?.type)).toBe('Range');
-    expect(await page.evaluate(() => String(getSelection()))).not.toMatch(
-      /Local cluster|Designer\s+Streams|Search or run/,
-    );
+  await test.step('Ctrl A selects nothing outside a field', async () => {
+    await user.press('ctrl+a', 'alt+Left');
+    await expect(page.getByRole('main', { name: 'Designer' })).toBeVisible();
+    expect(await page.evaluate(() => String(getSelection()))).toBe('');
+    await user.press('alt+Right');
+  });
+
+  await test.step('the menu stays beside the buttons of the system at a large zoom', async () => {
+    await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.webContents.setZoomFactor(2));
+    await page.waitForFunction(() => innerWidth < 800);
+    const free = () => page.evaluate<number>('navigator.windowControlsOverlay.getTitlebarAreaRect().right');
+    const menu = page.getByRole('button', { name: 'Menu', exact: true });
+    await expect
+      .poll(async () => (await free()) - (await menu.evaluate((one) => one.getBoundingClientRect().right)))
+      .toBeGreaterThan(0);
+    await desktop.photograph(test.info().outputPath('zoomed.png'));
+    await user.press('ctrl+0');
+    await page.waitForFunction(() => innerWidth > 800);
   });
 
   await test.step('new windows', async () => {

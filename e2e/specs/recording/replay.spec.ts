@@ -52,7 +52,7 @@ test('a user replays a kill, and opens the recording in a workspace without a cl
   await app.command('Recordings');
   const recordings = app.page.getByRole('dialog', { name: 'Recordings' });
   await recordings.getByRole('button', { name: 'Save to a file' }).click();
-  await expect(app.page.getByText(/^Saved \d/)).toBeVisible();
+  await expect(app.page.getByRole('region', { name: 'Notifications' })).toContainText(/Saved.*\.jetlab-replay/);
   const [file] = await readdir(lab.downloads);
   expect(file).toMatch(/\.jetlab-replay$/);
 

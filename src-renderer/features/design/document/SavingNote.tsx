@@ -1,3 +1,4 @@
+import { useEffect } from 'react';
 import { useHost } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -7,6 +8,7 @@ import { pathOfDesign } from '../designer-path.ts';
 import { createDesign } from './design-files.ts';
 import { saver, useSaving } from './design-saver.ts';
 import { currentText, useDesign } from './design-state.ts';
+import { forgetKept } from './kept-text.ts';
 import { useIsGone } from './use-follow-file.ts';
 
 /** Says why the design differs from its file, and offers solutions. */
@@ -14,6 +16,8 @@ export function SavingNote({ id, showsText }: { id: string; showsText: boolean }
   const host = useHost();
   const { saving } = useSaving();
   const isGone = useIsGone(id);
+  // A save that failed because the file was away can succeed once it is back.
+  useEffect(() => (isGone ? () => void saver.again() : undefined), [isGone]);
   const isBroken = useDesign((state) => state.typed?.isBroken === true);
   const saveCopy = (
     <Button size="sm" onPress={() => void createDesign(host, id, currentText(useDesign.getState()))}>
@@ -45,6 +49,7 @@ export function SavingNote({ id, showsText }: { id: string; showsText: boolean }
     );
   const readAgain = async () => {
     const { text, version } = await host.call('design.read', { id });
+    forgetKept(id);
     saver.watch(host, id, text, version);
     useDesign.getState().open(id, text);
   };

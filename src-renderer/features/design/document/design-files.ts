@@ -13,6 +13,7 @@ import { freeId, idOf } from './design-id.ts';
 import { saver } from './design-saver.ts';
 import { currentText, useDesign } from './design-state.ts';
 import { requestCanvasFocus } from './initial-focus.ts';
+import { forgetKept } from './kept-text.ts';
 import type { Start } from './starts.ts';
 import { editsBetween } from './text-edit.ts';
 
@@ -84,6 +85,7 @@ export async function removeDesign(host: HostClient, id: string): Promise<void> 
     }
     const { path } = (await valueNow(host, 'design.files', null)).find((file) => file.id === id) ?? {};
     const { text } = await host.call('design.remove', { id });
+    forgetKept(id);
     if (useDesign.getState().id === id) {
       useDesign.getState().close();
       navigate(DESIGNS_PATH);

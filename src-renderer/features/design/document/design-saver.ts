@@ -113,6 +113,7 @@ class DesignSaver {
     if (this.#id !== id) return;
     const edits = editsBetween(this.#savedText, text);
     if (edits.length === 0) {
+      forgetKept(id);
       useSaving.setState({ saving: { at: 'saved', when: Date.now() } });
       return;
     }

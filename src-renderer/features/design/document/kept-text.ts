@@ -30,14 +30,11 @@ export function forgetKept(id: string): void {
   }
 }
 
-/**
- * Returns the backup of a design's unsaved text. Returns `null` if there is none, if it is not based on this `version`
- * of the file, or if it equals the file's `text`.
- */
-export function keptText(id: string, version: string, text: string): string | null {
+/** The backup of a design's unsaved text; `null` if there is none, or if it equals the file's `text`. */
+export function keptText(id: string, text: string): Kept | null {
   try {
     const kept = JSON.parse(localStorage.getItem(key(id)) ?? 'null') as Kept | null;
-    return kept?.base === version && kept.text !== text ? kept.text : null;
+    return kept?.text === text ? null : kept;
   } catch {
     return null;
   }

@@ -11,6 +11,8 @@ import {
 } from 'react';
 import { removeSubjects } from '#features/design/model/edit/items.ts';
 import { TABLE_COLUMNS, type ColumnId } from '#features/design/model/table/columns.ts';
+import { toPattern } from '#features/design/model/tokens.ts';
+import { subjectContextMenu } from '#renderer/features/message/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { counted } from '#renderer/ui/figures.ts';
@@ -232,6 +234,7 @@ export function TableView({ model }: { model: DesignModel }) {
                   aria-selected={index >= firstRow && index <= lastRow}
                   className={cx(styles.row, index >= firstRow && index <= lastRow && styles.selected)}
                   style={{ gridTemplateColumns: TRACKS, transform: `translateY(${start}px)` }}
+                  onContextMenu={subjectContextMenu(toPattern(subject.subject))}
                 >
                   {TABLE_COLUMNS.map((column, c) => {
                     const isAt = index === at.row && c === at.column;

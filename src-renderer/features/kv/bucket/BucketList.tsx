@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { streamGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
-import { ActionButton } from '#renderer/actions/index.ts';
+import { ActionButton, contextMenu } from '#renderer/actions/index.ts';
 import { isReadable, Unreadable } from '#renderer/actions/lab/index.ts';
 import { GroupPlates } from '#renderer/features/cluster/plates/index.ts';
 import { HealthMark } from '#renderer/features/health/index.ts';
@@ -23,7 +23,7 @@ import { JobList } from '../bulk/JobList.tsx';
 import { formatTtl } from '../format.ts';
 import { createFleet, newBucket } from '../kv-actions.tsx';
 import styles from './BucketList.module.css';
-import { BucketMenu } from './BucketMenu.tsx';
+import { bucketGroups, BucketMenu } from './BucketMenu.tsx';
 
 const PREVIEW = [
   ['Bucket', 'Keys', 'Size', 'History', 'TTL'],
@@ -107,6 +107,11 @@ export function BucketList() {
           onOpen={(bucket) => navigate(kvPath(bucket))}
           sort={sort}
           onSort={setSort}
+          rowMenu={(summary) =>
+            contextMenu(`Actions on ${summary.config.bucket}`, (tools) =>
+              bucketGroups({ bucket: summary.config.bucket, summary, selected: null }, tools),
+            )
+          }
           rowActions={(row) => <BucketMenu bucket={row.config.bucket} summary={row} selected={null} size="sm" />}
           empty={<p className="padded text-2">No bucket name contains “{filter}”.</p>}
         />

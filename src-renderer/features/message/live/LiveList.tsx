@@ -7,7 +7,7 @@ import { cx } from '#renderer/ui/cx.ts';
 import { bytes, count } from '#renderer/ui/figures.ts';
 import { clockMs } from '#renderer/ui/times.ts';
 import { MisfitMark } from '../payload/index.ts';
-import { subjectContextMenu } from '../subject-menu.ts';
+import { liveContextMenu } from './live-menu.ts';
 import { useLive } from './live-store.ts';
 import styles from './LiveList.module.css';
 import { useLiveRows } from './use-live-rows.ts';
@@ -115,7 +115,7 @@ export function LiveList({ status, isFollowing, onFollow }: LiveListProps) {
                 aria-selected={index === selected}
                 className={cx(styles.row, index === selected && styles.selected)}
                 style={{ transform: `translateY(${item.start - HEAD}px)` }}
-                onContextMenu={row && subjectContextMenu(row.subject)}
+                onContextMenu={row && liveContextMenu({ id: status.id, index }, row.subject)}
                 onClick={() => {
                   select(index);
                   useView.getState().showInspector(true);
