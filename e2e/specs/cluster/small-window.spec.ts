@@ -47,13 +47,18 @@ test('six programs leave all nodes whole, beside the first steps and beside a le
   await app.ready();
   const servers = [0, 1, 2].map((i) => `nats://127.0.0.1:${lab.firstPort + i}`);
   await using clients = new AsyncDisposableStack();
+  const publishers: (() => Promise<unknown>)[] = [];
   for (const name of PROGRAMS) {
     const client = clients.use(await connect({ servers, name }));
     await (await jetstreamManager(client)).streams.add({ name, subjects: [name], num_replicas: 3 });
     await (await jetstreamManager(client)).consumers.add(name, { durable_name: 'work', ack_policy: 'explicit' });
-    await jetstream(client).publish(name);
+    publishers.push(() => jetstream(client).publish(name));
   }
-  await expect(app.timeline.region.getByText('4 more')).toBeAttached();
+  // Jetlab counts a program's messages only from the moment that a window asks for them.
+  await expect(async () => {
+    await Promise.all(publishers.map((publish) => publish()));
+    await expect(app.timeline.region.getByText('4 more')).toBeAttached({ timeout: 2_000 });
+  }).toPass();
 
   await expect(page.getByRole('heading', { name: 'Get started' })).toBeVisible();
   await nodesAreWhole();

@@ -10,6 +10,8 @@ import styles from './Run.module.css';
 const [IN_PANEL, OF_CALL] = [300, 30];
 /** Output passes a pipe, and a call a link, so their times differ a little. */
 const SLACK_MS = 10;
+/** A line has the time at which the host has read it. On a busy machine that can be this much after the call. */
+const LATE_MS = 1_000;
 /** A message that needs no answer has no end. What is printed this soon after it may belong to it. */
 const WITHOUT_END_MS = 100;
 
@@ -44,10 +46,17 @@ export function OutputPanel({ program }: { program: string | null }) {
 /** What a program has printed while a call lasted. */
 export function CallOutput({ call: { program, at, durationMs, level } }: { call: Call }) {
   const end = level === 'open' ? Number.MAX_SAFE_INTEGER : at + (durationMs ?? WITHOUT_END_MS) + SLACK_MS;
-  const lines = useTopic('runner.output', { programs: [program], during: [Math.floor(at), end], limit: OF_CALL }) ?? [];
+  const read = { programs: [program], limit: OF_CALL };
+  const during = useTopic('runner.output', { ...read, during: [Math.floor(at), end] });
+  const isSilent = during?.length === 0 && level !== 'open';
+  const after = useTopic(isSilent ? 'runner.output' : null, { ...read, during: [end, end + LATE_MS] });
+  const lines = (isSilent ? after : during) ?? [];
   if (lines.length === 0) return null;
   return (
-    <Section title="Output" end={<span className="text-3">printed meanwhile</span>}>
+    <Section
+      title="Output"
+      end={<span className="text-3">{isSilent ? 'printed just after' : 'printed meanwhile'}</span>}
+    >
       <Lines lines={lines} hasSource={false} />
     </Section>
   );
