@@ -7,7 +7,7 @@ npmRebuild: false
 publish: null
 beforePack: ./scripts/package/before-pack.ts
 afterAllArtifactBuild: ./scripts/package/make-deb.ts
-electronLanguages: [en, en-US]
+electronLanguages: [en-US]
 toolsets:
   # The first one whose AppImage needs no FUSE 2, which Ubuntu 24.04 does not have.
   appimage: 1.0.3
