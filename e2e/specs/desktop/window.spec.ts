@@ -97,7 +97,6 @@ test('the keys and the mouse zoom, go back and forward, and open links beside th
     await expect
       .poll(async () => (await free()) - (await menu.evaluate((one) => one.getBoundingClientRect().right)))
       .toBeGreaterThan(0);
-    await desktop.photograph(test.info().outputPath('zoomed.png'));
     await user.press('ctrl+0');
     await page.waitForFunction(() => innerWidth > 800);
   });
