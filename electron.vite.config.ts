@@ -88,8 +88,6 @@ const ON_CLASS_PAGE = /\/teaching\/class\/|tokens\.css|main\.tsx|modulepreload|\
 
 const record = recordBuild(import.meta.dirname);
 
-const node20 = resolve('broker/embed/node-20.ts');
-
 /** The licences of everything that a build bundles. */
 const license = { fileName: 'licenses.md' };
 
@@ -117,8 +115,8 @@ export default defineConfig({
     resolve: { alias: { fflate: 'fflate/browser' } },
     build: {
       outDir: 'out/main',
-      // The oldest Node that runs a command or `jetlab/cluster`.
-      target: 'node20.19',
+      // The Node inside Electron 41, in which the desktop tests run.
+      target: 'node24',
       license,
       // The native addons are not bundled. The keyring is optional: npm does not install it on unsupported systems.
       externalizeDeps: { include: ['@napi-rs/keyring', 'better-sqlite3'] },
@@ -155,15 +153,6 @@ export default defineConfig({
               loadedAlways('common', /^(?!.*\/(cli\/|features\/commands\.ts|node_modules\/))/),
               loadedAlways('commands', /./),
             ],
-          },
-        },
-        // Polyfills for Node 20. They are injected into the bundle and not installed as globals, so that they do not
-        // affect projects that import `jetlab/cluster` in their tests.
-        transform: {
-          inject: {
-            'Promise.withResolvers': [node20, 'withResolvers'],
-            'Map.groupBy': [node20, 'groupBy'],
-            AsyncDisposableStack: [node20, 'Ends'],
           },
         },
       },

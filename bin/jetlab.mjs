@@ -3,24 +3,16 @@
 // outdated Node can still parse it and tell the user to upgrade.
 //
 // A command that only queries a running lab takes the fast path: this process loads the built CLI at once. Any other
-// command takes the slow path, start.mjs, which first makes sure that the npm packages, a new enough Node and a build
-// exist.
-//
-// A command on the fast path may find that it must start a lab or open a database. If Node is too old for that, the
-// command starts over on the slow path.
-const args = process.argv.slice(2);
+// command takes the slow path, start.mjs, which first makes sure that the npm packages and a build exist.
+import './node-gate.mjs';
 
-// `process.getBuiltinModule` does not exist before Node 20.16.
+const args = process.argv.slice(2);
 const builtin = process.getBuiltinModule;
-if (builtin) keepCompiledCode();
-if (builtin && isClient()) {
-  process.once('jetlab:node-too-old', () => void launch());
+
+keepCompiledCode();
+if (isClient()) {
   await import('../out/main/cli.js');
 } else {
-  await launch();
-}
-
-async function launch() {
   const { start } = await import('./start.mjs');
   await start(args);
 }
@@ -30,9 +22,6 @@ async function launch() {
  * source files have not changed since the build.
  */
 function isClient() {
-  // Take the slow path if `jetlab` was started on an old Node and has restarted itself as this child process. The child
-  // must exit when its parent dies, and only the slow path watches the parent.
-  if (process.env.JETLAB_LAUNCHER_PID) return false;
   if (process.env.JETLAB_CONTEXT || args.some((arg) => /^--context\b/.test(arg))) return false;
   const { existsSync, readFileSync, statSync } = builtin('fs');
   const root = `${import.meta.dirname}/..`;
@@ -41,9 +30,6 @@ function isClient() {
   if (!existsSync(record)) return false;
   const [all, ...commands] = readFileSync(record, 'utf8').split('\n');
   const own = command === '' ? all : commands.find((line) => line.startsWith(`${command}\t`));
-  // Take the slow path if the command uses exact-json.ts, which preserves large numbers with `JSON.rawJSON`. Node 20
-  // lacks that function, and the build cannot polyfill it.
-  if (own && !JSON.rawJSON && own.includes('/exact-json.ts"')) return false;
   // Without a lock file this is an installed copy, which has no sources to compare.
   if (!own || !existsSync(`${root}/package-lock.json`)) return Boolean(own);
   return [all, own].every((line) =>
@@ -54,10 +40,8 @@ function isClient() {
   );
 }
 
-/** Enables Node's compile cache, in the folder that broker/cluster/provision/cache-dir.ts uses. Node 20 has no such cache. */
+/** Enables Node's compile cache, in the folder that broker/cluster/provision/cache-dir.ts uses. */
 function keepCompiledCode() {
-  const { enableCompileCache } = builtin('module');
-  if (!enableCompileCache) return;
   const { env, platform } = process;
   const home = builtin('os').homedir();
   const usual = {
@@ -65,5 +49,5 @@ function keepCompiledCode() {
     win32: `${env.LOCALAPPDATA || `${home}/AppData/Local`}/Jetlab/Cache`,
   };
   const folder = env.JETLAB_CACHE || usual[platform] || `${env.XDG_CACHE_HOME || `${home}/.cache`}/jetlab`;
-  enableCompileCache(`${folder}/compiled`);
+  builtin('module').enableCompileCache(`${folder}/compiled`);
 }

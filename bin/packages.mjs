@@ -24,8 +24,7 @@ export async function ensurePackages(root, workspaces) {
   const verb = hasPackages ? 'install --no-save' : 'ci';
   const chosen = workspaces.map((name) => `--workspace=${name}`).join(' ');
   const scope = chosen === '' ? '--workspaces=false' : `--include-workspace-root ${chosen}`;
-  // Skip install scripts, which no package needs. Hide npm's warnings, because they are about tools that will run on
-  // the newer Node.
+  // No package needs its install script.
   const command = `npm ${verb} ${scope} --include=dev --ignore-scripts --loglevel=error`;
   const { result, seconds } = await withProgress('Installing the packages', run(command, root));
   const { code, output } = result;

@@ -1,19 +1,15 @@
-// The slow path of bin/jetlab.mjs, for a command that opens a lab or a window, or whose build is stale. Plain
-// JavaScript without newer syntax, like the launcher.
+// The slow path of bin/jetlab.mjs, for a command that opens a lab or a window, or whose build is stale.
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath, pathToFileURL } from 'node:url';
-import { isRightNode, nodeWorkspaces } from './node-gate.mjs';
+import { pathToFileURL } from 'node:url';
 import { ensurePackages } from './packages.mjs';
 
-const folder = fileURLToPath(new URL('.', import.meta.url));
-const root = join(folder, '..');
+const root = join(import.meta.dirname, '..');
 
 /** @param {string[]} given what follows `jetlab` */
 export async function start(given) {
-  const args = openFirst(given);
-  if (!(await ensurePackages(root, nodeWorkspaces()))) process.exitCode = 1;
-  else if (await isRightNode(root, join(folder, 'jetlab.mjs'), args)) await launch(args);
+  if (await ensurePackages(root, [])) await launch(openFirst(given));
+  else process.exitCode = 1;
 }
 
 /** Moves the command `open` to the front of the arguments, because `--workspace DIR` may come before it. */

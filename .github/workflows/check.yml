@@ -21,12 +21,12 @@ jobs:
       - uses: actions/checkout@v7
         with: { fetch-depth: 0 }
       - uses: actions/setup-node@v7
-        with: { node-version: 24, cache: npm }
+        with: { node-version-file: .node-version, cache: npm }
       - run: npm ci
       - run: npm run check
       - name: Install the Python client for the generated programs
         if: runner.os == 'Linux'
-        run: pip install nats-py==2.15.0
+        run: pip install nats-py==2.17.0
       - name: Test under the real Electron with a display
         if: runner.os == 'Linux'
         run: |

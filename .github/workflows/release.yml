@@ -31,7 +31,7 @@ jobs:
       - name: Compare the tag with the version in package.json
         run: test "$GITHUB_REF_NAME" = "v$(node -p "require('./package.json').version")"
       - uses: actions/setup-node@v7
-        with: { node-version: 24, cache: npm }
+        with: { node-version-file: .node-version, cache: npm }
       - run: npm ci
       - name: Install rpmbuild
         if: runner.os == 'Linux'
@@ -124,7 +124,7 @@ jobs:
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v7
-        with: { node-version: 24 }
+        with: { node-version-file: .node-version }
       - uses: actions/download-artifact@v8
         with: { pattern: packages-*, path: packages, merge-multiple: true }
       - uses: actions/download-artifact@v8

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { seededRandom } from './seeded-random.ts';
 
-test('the same seed gives the same numbers', () => {
-  fc.assert(
+test('the same seed gives the same numbers', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 32 - 1 }), (seed) => {
       const [one, two] = [seededRandom(seed), seededRandom(seed)];
       for (let i = 0; i < 50; i += 1) expect(one()).toBe(two());

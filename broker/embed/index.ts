@@ -34,7 +34,8 @@ export const startCluster: typeof api.startCluster = (options = {}) =>
     }
     warnOfUnknown(options);
     const files = entries(fileURLToPath(import.meta.url));
-    const project = options.project === undefined ? null : await ProjectProcess.open(files, options.project, nodes);
+    const project =
+      options.project === undefined ? null : await ProjectProcess.open(files.projectSetUp, options.project, nodes);
     const env = server === undefined ? process.env : { ...process.env, JETLAB_NATS_SERVER: server };
     const version = server === undefined ? (project?.settings.version ?? undefined) : undefined;
     try {
@@ -96,20 +97,17 @@ function warnOnce(): (progress: { text: string }) => void {
   };
 }
 
-function entries(self: string): { brokerHost: string; faultClient: string; projectSetUp: string; nodePath: string } {
+function entries(self: string): { brokerHost: string; faultClient: string; projectSetUp: string } {
   const [folder, isSource] = [dirname(self), self.endsWith('.ts')];
-  const nodePath = join(folder, '../../bin/node-path.mjs');
   return isSource
     ? {
         brokerHost: join(folder, '../observe/host/main.ts'),
         faultClient: join(folder, '../cluster/fault-client/main.ts'),
         projectSetUp: join(folder, '../../src-main/features/project/service/test-cluster/main.ts'),
-        nodePath,
       }
     : {
         brokerHost: join(folder, 'broker-host.js'),
         faultClient: join(folder, 'fault-client.js'),
         projectSetUp: join(folder, 'project-set-up.js'),
-        nodePath,
       };
 }

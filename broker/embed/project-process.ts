@@ -1,7 +1,6 @@
-import { execFile, type ChildProcess } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { promisify } from 'node:util';
 import { forkNode } from '#basics/node/forked/forked-process.ts';
 import type { AccountExtras } from '#broker/cluster/access/model/lab-access.ts';
 import { ClusterError } from './cluster-error.ts';
@@ -34,15 +33,10 @@ export class ProjectProcess {
    * @param nodes the number of nodes that the test asks for, in place of the project's
    * @throws ClusterError if the project has a mistake, or needs something that a test cluster lacks
    */
-  static async open(
-    { projectSetUp: entry, nodePath }: { projectSetUp: string; nodePath: string },
-    folder: string,
-    nodes: number | undefined,
-  ): Promise<OpenedProject> {
+  static async open(entry: string, folder: string, nodes: number | undefined): Promise<OpenedProject> {
     if (!existsSync(entry)) throw new ClusterError('option-invalid', 'startCluster: this build has no projects.');
     // The flags of a test runner, such as a loader or a debugger port, must not reach the child.
     const child = forkNode(entry, [resolve(folder), String(nodes ?? '')], {
-      execPath: await nodeForSetUp(nodePath),
       detached: false,
       env: { NODE_OPTIONS: '' },
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
@@ -122,24 +116,5 @@ export class ProjectProcess {
       if (!this.#notes.has(note)) process.stderr.write(`jetlab: ${note}\n`);
       this.#notes.add(note);
     }
-  }
-}
-
-/**
- * Returns the Node executable for the set-up process, which needs Node 22 or later. If the running Node is older, this
- * runs `script` (bin/node-path.mjs), which finds or downloads a newer one.
- */
-async function nodeForSetUp(script: string): Promise<string> {
-  if (Number.parseInt(process.versions.node) >= 22) return process.execPath;
-  try {
-    const { stdout } = await promisify(execFile)(process.execPath, [script], {
-      env: { ...process.env, NODE_OPTIONS: '' },
-    });
-    return stdout.trim().split('\n').at(-1) ?? '';
-  } catch (cause) {
-    const reason = (cause as { stderr?: string }).stderr ?? '';
-    throw new ClusterError('node-too-old', `startCluster: the option project needs Node 22. ${reason}`.trim(), {
-      cause,
-    });
   }
 }

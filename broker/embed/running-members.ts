@@ -22,7 +22,9 @@ export class RunningMembers {
   }
 
   async make(change: MemberChange, { loseData = false }: api.Loss = {}): Promise<api.Members> {
-    const approve = (plan: MemberPlan): void => void (loseData || refuseLoss(plan));
+    const approve = (plan: MemberPlan): void => {
+      if (!loseData) refuseLoss(plan);
+    };
     const { plan, result } = await this.#changes.make(change, { by: 'app', signal: this.#closing.signal, approve });
     return {
       newNode: plan.newNode,

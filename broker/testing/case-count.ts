@@ -1,4 +1,5 @@
-import fc from 'fast-check';
+import { hash } from 'node:crypto';
+import * as fc from 'fast-check';
 
 /** By default, a generated test tries one case in this many. */
 const ONE_IN = 10;
@@ -15,8 +16,8 @@ export function caseCount(full: number): number {
  * list repeats its kinds of cases, so every tenth one could always be of the same kind.
  */
 export function pickCases<T>(all: readonly T[]): T[] {
-  const count = caseCount(all.length);
-  return fc
-    .sample(fc.subarray([...all], { minLength: count, maxLength: count }), { numRuns: 1, unbiased: true })
-    .flat();
+  const { seed = Math.random() } = fc.readConfigureGlobal();
+  const ranks = all.map((_, at) => hash('sha1', `${seed} ${at}`));
+  const picked = new Set(ranks.toSorted().slice(0, caseCount(all.length)));
+  return all.filter((_, at) => picked.has(ranks[at] ?? ''));
 }

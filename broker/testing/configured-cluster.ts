@@ -36,5 +36,10 @@ export async function startConfiguredCluster(
   const end = () => Promise.all(servers.map((server) => server[Symbol.asyncDispose]()));
   const [configuredServer, ...others] = servers;
   if (configuredServer === undefined) throw new Error('The cluster needs a name');
-  return { servers: [configuredServer, ...others], [Symbol.asyncDispose]: async () => void (await end()) };
+  return {
+    servers: [configuredServer, ...others],
+    [Symbol.asyncDispose]: async () => {
+      await end();
+    },
+  };
 }

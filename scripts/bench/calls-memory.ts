@@ -20,7 +20,11 @@ export async function callsMemory({ minutes }: { minutes: number }): Promise<obj
   await manager.consumers.add('BENCH', { durable_name: 'work', ack_policy: 'explicit', max_ack_pending: -1 });
   const reading = await (
     await js.consumers.get('BENCH', 'work')
-  ).consume({ callback: (message) => void (message.seq % 2 && message.ack()) });
+  ).consume({
+    callback: (message) => {
+      if (message.seq % 2) message.ack();
+    },
+  });
   nc.subscribe('silent.*', { callback: () => undefined });
   const stop = await lab.host.programs.watch('counts');
 

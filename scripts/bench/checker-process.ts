@@ -24,5 +24,5 @@ process.once('message', (dir: string) => {
     peakBytes: process.resourceUsage().maxRSS * 1024,
     heldBytes,
   };
-  process.send?.(answer, () => process.disconnect());
+  process.send?.(answer, () => process.disconnect?.());
 });

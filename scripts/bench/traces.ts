@@ -98,7 +98,11 @@ async function startShop(servers: string[]) {
     order: (lines: number) =>
       jetstream(api).publish('orders.placed', JSON.stringify({ id: randomUUID(), lines, customer: 'c-17' })),
   });
-  mailer.subscribe('mail.send', { callback: () => void shop.shipped++ });
+  mailer.subscribe('mail.send', {
+    callback: () => {
+      shop.shipped++;
+    },
+  });
   await work(payments, 'ORDERS', async (message) => {
     const { id, lines } = message.json<{ id: string; lines: number }>();
     for (let line = 0; line < lines; line++)

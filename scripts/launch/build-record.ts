@@ -9,8 +9,7 @@ import type { Plugin, Rolldown } from 'vite';
  * - out/main/clients.txt has a line for each command that only queries a running lab: the command's name, a tab, and
  *   its source files as JSON.
  *
- * bin/jetlab.mjs reads clients.txt. Such a command must start quickly, so it checks only its own source files. It can
- * also run on a Node that is too old to run a lab.
+ * bin/jetlab.mjs reads clients.txt. Such a command must start quickly, so it checks only its own source files.
  */
 type Times = Record<string, number>;
 
@@ -22,7 +21,6 @@ const SOURCES = [
   'docs/examples/programs',
   'scripts/launch',
   'scripts/manual',
-  'scripts/node',
 ];
 const CONFIGURATION = ['electron.vite.config.ts', 'package.json', 'package-lock.json'];
 const RECORD = 'out/sources.json';
@@ -34,7 +32,7 @@ const COMMAND_TABLE = 'src-main/features/commands.ts';
  * and with that option bin/jetlab.mjs does not use clients.txt.
  */
 const LAB = 'src-main/cli/lab.ts';
-/** A command that can load this package is left out of clients.txt, because the package crashes Node 20. */
+/** A command that can load this package is left out of clients.txt, because a lab needs the whole build. */
 const DATABASE = 'better-sqlite3';
 
 /** Whether there is a complete build of the current sources. Tests, Markdown files and dotfiles are not sources. */

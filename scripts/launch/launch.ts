@@ -11,8 +11,6 @@ import { fetchElectron, findElectron } from './electron-program.ts';
 import { parseOpenArguments, UsageError, webHostArguments } from './open-arguments.ts';
 import { runElectron } from './run-electron.ts';
 
-export { newerNode } from './newer-node.ts';
-
 /*
  * Every command first rebuilds the app if the build is stale. `jetlab open` then starts Electron if it can show a
  * window on this machine, and the web host otherwise. Any other command runs the command line.

@@ -46,13 +46,10 @@ describe.concurrent('Jetlab in an empty folder, installed from', () => {
 async function installAndKillLeader(name: string, source: string): Promise<void> {
   const folder = join(work, name);
   await mkdir(folder);
-  await writeFile(join(folder, 'package.json'), JSON.stringify({ scripts: { 'node-version': 'node --version' } }));
-  const nodeOfProject = () => run(folder, 'npm', ['run', '--silent', 'node-version']);
-  const before = await nodeOfProject();
+  await writeFile(join(folder, 'package.json'), '{}');
   await run(folder, 'npm', ['install', '--prefer-offline', source]);
   // Tests `npm ci` too: with only the lock file, npm may decide to compile a package.
   await run(folder, 'npm', ['ci', '--prefer-offline']);
-  expect(await nodeOfProject()).toBe(before);
   const packages = await readdir(join(folder, 'node_modules'));
   // Any other package would mean that Jetlab needs a development package at run time. @napi-rs is allowed: it provides
   // the keychain on systems that have one.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /*
  * The seed of the property tests. It is fixed, so that each run is the same. `JETLAB_TEST_SEED=random` searches for new

@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 
 /**
- * Returns a PATH like that of a user's machine, without this checkout's packages. On Linux, that PATH has npm 10, but
+ * Returns a PATH like that of a user's machine, without this checkout's packages. On Linux, that PATH has
  * no Python, make or compiler.
  *
  * @param folder a new folder, which on Linux is filled with the programs of that PATH

@@ -1,5 +1,4 @@
 import type { Command } from 'commander';
-import { labError } from '#broker/cluster/lab/model/errors.ts';
 import type { CommandTarget } from '#features/codegen/model/shown-command.ts';
 import type { HostEntries } from '#platform/workspace/entries.ts';
 import type { Output } from './output.ts';
@@ -48,16 +47,6 @@ export interface Cli {
 export interface Install extends HostEntries {
   /** The entry file of the `jetlab` command line, so that a command can start another `jetlab` process. */
   self: string;
-}
-
-/**
- * Throws if this Node is too old to run a lab. Call it before importing the database, whose native addon crashes Node
- * 20 without a message. On this error the launcher reruns the command with a newer Node.
- *
- * @throws JetlabError `node-too-old`
- */
-export function requireNodeForLabs({ node } = process.versions): void {
-  if (Number.parseInt(node) < 22) throw labError('node-too-old', { version: node });
 }
 
 /** `timeout` signals both its command and its process group. Signals within this time count as one. */

@@ -4,7 +4,7 @@ import { version } from '#core/version.ts';
 import type { Host, InputOf, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { connectControl } from '#platform/control/connect-control.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
-import { requireNodeForLabs, type Cli } from './cli.ts';
+import type { Cli } from './cli.ts';
 
 /** How long a command waits for the first value after subscribing to one of the host's topics. */
 const VALUE_MS = 10_000;
@@ -68,7 +68,6 @@ async function connect<T>(
 
 /** Runs a command against the servers of a connection. This needs no running lab: the services run in this process. */
 async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Promise<T>): Promise<T> {
-  requireNodeForLabs();
   const { openConnection } = await import('#features/connection/service/open-connection.ts');
   const { TARGET_EXTENSIONS: extensions } = await import('#features/target-extensions.ts');
   const { withSecret } = await import('./ask-secret.ts');

@@ -12,10 +12,11 @@ beforeAll(async () => {
   await lab.json('pub', 'orders.created', 'one');
   await lab.json('kv', 'add', 'config');
   await lab.json('kv', 'put', 'config', 'colour', 'red');
-  await until(
-    'an election',
-    async () => (await lab.run('election')).code === 0 || void (await lab.run('stepdown', 'meta')),
-  );
+  await until('an election', async () => {
+    const { code } = await lab.run('election');
+    if (code !== 0) await lab.run('stepdown', 'meta');
+    return code === 0;
+  });
 });
 afterAll(() => lab[Symbol.asyncDispose]());
 

@@ -1,7 +1,7 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CommanderError, type Command } from 'commander';
-import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { JetlabError } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { version } from '#core/version.ts';
 import { MODULES } from '#features/commands.ts';
@@ -19,8 +19,6 @@ import { onStdoutError } from './stdout-errors.ts';
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** The errors for a name that does not exist. */
 const NOT_FOUND = new Set(['stream-not-found', 'consumer-not-found', 'bucket-not-found', 'group-unknown']);
-/** bin/jetlab.mjs listens for this event, and runs the command again with a newer Node. */
-const NODE_TOO_OLD = 'jetlab:node-too-old';
 
 /**
  * Runs one command line. Sets `process.exitCode`; never throws.
@@ -30,8 +28,7 @@ const NODE_TOO_OLD = 'jetlab:node-too-old';
  */
 export async function runCli(args: readonly string[], entryUrl: string): Promise<void> {
   const interrupt = new Interrupt(() => process.exit(EXIT.interrupted));
-  const onSignal = (): void => interrupt.signalled();
-  for (const signal of SIGNALS) process.on(signal, onSignal);
+  for (const signal of SIGNALS) process.on(signal, () => interrupt.signalled());
 
   let cli: Cli | null = null;
   const made = (): Cli => (cli ??= makeCli(program.opts<GlobalOptions>(), entryUrl, interrupt));
@@ -53,12 +50,6 @@ export async function runCli(args: readonly string[], entryUrl: string): Promise
     await program.parseAsync(args, { from: 'user' });
     if (process.exitCode) remarkOnFullDisk(made());
   } catch (error) {
-    if (isJetlabError(error, 'node-too-old') && (process as NodeJS.EventEmitter).emit(NODE_TOO_OLD)) {
-      // The launcher now runs the command again in a newer Node, and forwards signals to that child process. Remove
-      // this process's signal handlers, so that the child has time to clean up.
-      for (const signal of SIGNALS) process.off(signal, onSignal);
-      return;
-    }
     process.exitCode = exitCodeOf(error);
     // Commander has already printed the error.
     if (error instanceof CommanderError) return;

@@ -56,7 +56,9 @@ class PageLine {
   constructor(contents: WebContents, { runFile, hostStarted, windowPart }: LineOptions) {
     this.#contents = contents;
     // Only the host's own beats show that it is alive.
-    const send = (frame: HostFrame): void => void (frame.t !== 'beat' && this.#send(frame));
+    const send = (frame: HostFrame): void => {
+      if (frame.t !== 'beat') this.#send(frame);
+    };
     this.#own = serveConnection({ host: windowPart, hostOf: () => windowPart, isFeed: () => false, send });
     hostStarted.then(
       () => this.#keepConnected(runFile),

@@ -18,9 +18,6 @@ import { catchBrowser } from './testing/catch-browser.ts';
 /** The tests run the built web host, because it starts three times as fast as the TypeScript source. */
 const MAIN = fileURLToPath(new URL('../../out/main/web.js', import.meta.url));
 
-/** A module that simulates Node 22, the oldest version that can run a lab, by deleting the globals that it lacks. */
-const AS_NODE_22 = 'data:text/javascript,delete globalThis.AsyncDisposableStack; delete globalThis.DisposableStack';
-
 /** Runs the web host in a separate process, as a user would. Tests read its output and connect to its socket. */
 class WebHost {
   readonly process: ChildProcess;
@@ -29,7 +26,7 @@ class WebHost {
   constructor(workspace: string, firstPort: number, args: string[], desktop?: object) {
     this.process = spawn(
       process.execPath,
-      ['--import', AS_NODE_22, MAIN, '--workspace', workspace, ...(desktop ? [] : ['--no-open']), ...args],
+      [MAIN, '--workspace', workspace, ...(desktop ? [] : ['--no-open']), ...args],
       {
         env: { ...process.env, ...desktop, JETLAB_FIRST_PORT: String(firstPort) },
         stdio: ['ignore', 'pipe', 'pipe'],

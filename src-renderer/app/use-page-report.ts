@@ -13,7 +13,9 @@ export function usePageReport(host: HostClient): void {
       if (!done.signal.aborted) host.call('window.reportPage', { state, characters }).catch(() => undefined);
       if (state === 'drawn') done.abort();
     };
-    const reportCovered = (): void => void (document.hidden && report('covered'));
+    const reportCovered = (): void => {
+      if (document.hidden) report('covered');
+    };
     document.addEventListener('visibilitychange', reportCovered, done);
     reportCovered();
     // The inner callback runs only after Chromium has drawn a frame.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { tokensOf } from './code-tokens.ts';
 
@@ -14,8 +14,8 @@ test('a comment is one token', () => {
   expect(tokensOf('# it is 7d old')).toEqual([{ kind: 'comment', text: '# it is 7d old' }]);
 });
 
-test('no letter is lost, whatever the text', () => {
-  fc.assert(
+test('no letter is lost, whatever the text', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (line) => {
       expect(
         tokensOf(line)

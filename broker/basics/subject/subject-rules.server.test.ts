@@ -1,5 +1,5 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ConfiguredServer } from '#broker/testing/index.ts';
 import { mayPublish, maySubscribe } from './permission.ts';
@@ -42,7 +42,7 @@ describe('Jetlab and a running server agree', () => {
     await using server = await ConfiguredServer.start('');
     const connection = await server.connect();
     const manager = await jetstreamManager(connection);
-    const cases = fc.sample(fc.tuple(literal, pattern, pattern), { numRuns: 60, seed: 5 });
+    const cases = await fc.sample(fc.tuple(literal, pattern, pattern), { numRuns: 60, seed: 5 });
     for (const [subject, a, b] of cases) {
       const subscription = connection.subscribe(a, { max: 1 });
       await connection.flush();
@@ -129,7 +129,7 @@ describe('Jetlab and a running server agree', () => {
       },
       { requiredKeys: [] },
     );
-    const users = fc.sample(fc.tuple(lists, queued), { numRuns: 400, seed: 11 });
+    const users = await fc.sample(fc.tuple(lists, queued), { numRuns: 400, seed: 11 });
     const side = (list: object): string =>
       `{ ${Object.entries(list)
         .map(([key, entries]) => `${key}: ${JSON.stringify(entries)}`)
@@ -150,8 +150,8 @@ describe('Jetlab and a running server agree', () => {
     await all.flush();
     for (const [at, [publish, subscribe]] of users.entries()) {
       const [subjects, subscriptions] = [
-        fc.sample(literal, { numRuns: 12, seed: at }),
-        fc.sample(fc.tuple(pattern, fc.constantFrom(null, 'q', 'q.x')), { numRuns: 12, seed: at }),
+        await fc.sample(literal, { numRuns: 12, seed: at }),
+        await fc.sample(fc.tuple(pattern, fc.constantFrom(null, 'q', 'q.x')), { numRuns: 12, seed: at }),
       ];
       const connection = await server.connect({ user: `u${at}`, pass: 'p' });
       seen.length = 0;

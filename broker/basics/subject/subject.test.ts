@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { processorMs } from '#broker/testing/processor-time.ts';
@@ -93,8 +93,8 @@ describe('which subjects a pattern matches', () => {
     ['a.b*', 'a.b*', true],
   ])('%s matches %s: %s', (subject, of, expected) => expect(subjectMatches(subject, of)).toBe(expected));
 
-  test('matches as the documentation of NATS says', () => {
-    fc.assert(
+  test('matches as the documentation of NATS says', async () => {
+    await fc.assert(
       fc.property(literal, pattern, (s, p) => {
         expect(subjectMatches(s, p)).toBe(naiveMatch(s, p));
       }),
@@ -118,8 +118,8 @@ describe('which subjects collide', () => {
     expect(subjectsCollide(b, a)).toBe(expected);
   });
 
-  test('two patterns collide exactly when some subject matches both', () => {
-    fc.assert(
+  test('two patterns collide exactly when some subject matches both', async () => {
+    await fc.assert(
       fc.property(pattern, pattern, (a, b) => {
         const both = universe.some((s) => naiveMatch(s, a) && naiveMatch(s, b));
 
@@ -146,8 +146,8 @@ describe('which subjects are a subset of another', () => {
     ['>', '*.>', false],
   ])('%s within %s: %s', (subject, of, expected) => expect(isSubset(subject, of)).toBe(expected));
 
-  test('a subset matches only subjects that the other pattern matches too', () => {
-    fc.assert(
+  test('a subset matches only subjects that the other pattern matches too', async () => {
+    await fc.assert(
       fc.property(pattern, pattern, (a, b) => {
         const contained = universe.filter((s) => naiveMatch(s, a)).every((s) => naiveMatch(s, b));
 

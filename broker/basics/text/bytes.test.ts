@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatBytes, formatBytesPerSecond, formatLimitBytes, parseBytes, writeBytes } from './bytes.ts';
 
@@ -56,8 +56,8 @@ describe('sizes that users type', () => {
     expect(() => parseBytes('10G')).toThrow(expect.objectContaining({ details: { field: null, reason } }));
   });
 
-  test('reads back exactly the sizes that it writes', () => {
-    fc.assert(
+  test('reads back exactly the sizes that it writes', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: Number.MAX_SAFE_INTEGER }), fc.constantFrom(1, 1000 ** 2, 1024 ** 2), (n, factor) => {
         const bytes = Math.floor(n / factor) * factor;
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatDuration, nanos, nanosFromWire, parseDuration, toMillis, writeDuration } from './duration.ts';
 
@@ -50,8 +50,8 @@ describe('durations that users type', () => {
     expect(() => parseDuration(text)).toThrow(expect.objectContaining({ details: { field: null, reason } }));
   });
 
-  test('reads back exactly the durations that it writes', () => {
-    fc.assert(
+  test('reads back exactly the durations that it writes', async () => {
+    await fc.assert(
       fc.property(fc.nat({ max: 9_223_372_035 }), fc.nat({ max: 999 }), (seconds, millis) => {
         const duration = nanos({ seconds, millis: seconds < 500_000_000 ? millis : 0 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatClockMs, formatExactLength, formatLength, formatUptime, formatWhen } from './elapsed.ts';
 
@@ -25,8 +25,8 @@ test.each([
   [262_800_000, '3 d 1 h'],
 ])('%d ms of uptime is written %s', (ms, text) => expect(formatUptime(ms)).toBe(text));
 
-test('never writes 60 s, 60 min, 24 h or 1000 ms', () => {
-  fc.assert(
+test('never writes 60 s, 60 min, 24 h or 1000 ms', async () => {
+  await fc.assert(
     fc.property(fc.double({ min: 0, max: 4e9, noNaN: true }), (ms) => {
       for (const text of [formatLength(ms), formatExactLength(ms), formatUptime(ms)]) {
         expect(text).not.toMatch(/\b60(\.0+)? (s|min)|\b1000 ms|\b24 h/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isExactNumber, parseExactJson } from './exact-json.ts';
 
@@ -20,8 +20,8 @@ test('in value mode, keeps the exact digits only of whole numbers above 2^53', (
   expect(isExactNumber(parseExactJson('{"rawJSON":"1"}', 'value'))).toBe(false);
 });
 
-test('does not change the meaning of any JSON', () => {
-  fc.assert(
+test('does not change the meaning of any JSON', async () => {
+  await fc.assert(
     fc.property(fc.json(), (text) => {
       expect(JSON.parse(again(text, 'digits'))).toEqual(JSON.parse(text));
     }),

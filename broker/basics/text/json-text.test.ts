@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatJson } from './json-text.ts';
 
@@ -7,8 +7,8 @@ const text = (source: string, layout = {}): string => {
   return reading.isJson ? reading.text : `${reading.problem.line}:${reading.problem.column} ${reading.problem.text}`;
 };
 
-test('formats any JSON without changing its content', () => {
-  fc.assert(
+test('formats any JSON without changing its content', async () => {
+  await fc.assert(
     fc.property(fc.json(), (source) => {
       expect(text(source, { indent: 0 })).toBe(source.replaceAll(/("(?:[^"\\]|\\.)*")|\s/g, '$1'));
       expect(JSON.parse(text(source))).toEqual(JSON.parse(source));
@@ -16,9 +16,9 @@ test('formats any JSON without changing its content', () => {
   );
 });
 
-test('accepts exactly the texts that JSON.parse accepts', () => {
+test('accepts exactly the texts that JSON.parse accepts', async () => {
   const bits = ['{', '}', '[', ']', ',', ':', '"a"', '"\\u00e9"', '1', '-0.5e+3', '01', 'true', 'nul', ' ', '\n', "'"];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...bits), { maxLength: 9 }), (parts) => {
       const source = parts.join('');
       let isJson = true;

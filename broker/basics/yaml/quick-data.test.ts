@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { commentsOf } from './comments.ts';
@@ -35,7 +35,7 @@ function plain(text: string): unknown {
   return quick && { value: quick.value, comments: quick.comments.map((comment) => comment.text) };
 }
 
-test('reads what people and programs write as `yaml` does', () => {
+test('reads what people and programs write as `yaml` does', async () => {
   const styles = fc.record({
     indent: fc.constantFrom(2, 4),
     indentSeq: fc.boolean(),
@@ -43,7 +43,7 @@ test('reads what people and programs write as `yaml` does', () => {
     singleQuote: fc.constantFrom(null, true),
     directives: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(root, styles, (value, { directives, ...style }) => {
       const text =
         (directives ? '# Made by hand\n---\n' : '') + stringify(value, { ...style, aliasDuplicateObjects: false });
@@ -56,8 +56,8 @@ test('reads what people and programs write as `yaml` does', () => {
   );
 });
 
-test('reads no text that `yaml` refuses or reads in another way', () => {
-  fc.assert(
+test('reads no text that `yaml` refuses or reads in another way', async () => {
+  await fc.assert(
     fc.property(root, fc.nat(), fc.nat(3), word, (value, at, removed, added) => {
       const before = stringify(value);
       const from = at % before.length;

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { connect } from 'node:net';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { ConfiguredServer } from '#broker/testing/configured-server.ts';
@@ -61,7 +61,7 @@ test.runIf(process.platform === 'linux')('a listener without a host answers on 1
   expect(await isExposed('mqtt { port: -1 }')).toBe(true);
 
   await fc.assert(
-    fc.asyncProperty(addresses, blocks, layouts, async ([variables, address], [name, more], layout) => {
+    fc.property(addresses, blocks, layouts, async ([variables, address], [name, more], layout) => {
       const text = variables + layout(name, address + more);
       const bound = bindToLoopback(text);
 

@@ -4,7 +4,7 @@ import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { findTestBlock, testServerProgram, until } from '#broker/testing/index.ts';
@@ -30,7 +30,7 @@ test('nats-server accepts the configuration with any characters in folders and s
   const secret = fc.stringMatching(/^[\x21-\x7e]{8,30}$/);
 
   await fc.assert(
-    fc.asyncProperty(folder, folder, secret, fc.boolean(), async (name, store, password, isWindows) => {
+    fc.property(folder, folder, secret, fc.boolean(), async (name, store, password, isWindows) => {
       const root = isWindows ? 'C:\\' : '/';
       const secrets = { systemPassword: password, routePassword: password };
       const config = sampleConfig({ dir: root + name, storeDir: root + store, secrets });

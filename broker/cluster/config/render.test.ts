@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { quote } from './conf-text.ts';
 import { maskSecrets, monitorPath, renderServerConfig } from './index.ts';
@@ -76,8 +76,8 @@ no_auth_user: "lab"
     expect(text).toContain(String.raw`pid_file: "C:\\Users\\Ana \"A\" Pérez\\lab\\n1\\nats.pid"`);
   });
 
-  test('writes any string on one quoted line that reads back to the same string', () => {
-    fc.assert(
+  test('writes any string on one quoted line that reads back to the same string', async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: 'binary' }), (value) => {
         const text = quote(value);
 
@@ -89,9 +89,9 @@ no_auth_user: "lab"
 });
 
 describe('masking', () => {
-  test('hides every secret of a rendered configuration', () => {
+  test('hides every secret of a rendered configuration', async () => {
     const secret = fc.stringMatching(/^[A-Za-z0-9_-]{8,40}$/);
-    fc.assert(
+    await fc.assert(
       fc.property(secret, secret, (systemPassword, routePassword) => {
         const text = maskSecrets(renderServerConfig(sampleConfig({ secrets: { systemPassword, routePassword } })));
 

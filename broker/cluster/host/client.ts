@@ -108,8 +108,8 @@ export async function launchClusterHost(options: LaunchOptions): Promise<Cluster
   mkdirSync(options.logDir, { recursive: true });
   const log = openSync(join(options.logDir, 'broker-host.log'), 'a', 0o600);
   const child = forkNode(options.entry, [options.runFile, String(process.pid), ...(options.temporary ?? [])], {
-    // Lets the broker host use this process's compile cache. Node 20 has no compile cache.
-    env: { NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] ?? module.getCompileCacheDir?.() },
+    // Lets the broker host use this process's compile cache.
+    env: { NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] ?? module.getCompileCacheDir() },
     serialization: 'advanced',
     stdio: ['ignore', log, log, 'ipc'],
   });

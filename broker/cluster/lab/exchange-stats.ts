@@ -15,7 +15,9 @@ export function exchangeStats(port: number, system: Login, servers: number): Pro
   return onServer(port, system, (connection) => {
     const senders = new Set<string>();
     connection.subscribe('$SYS.SERVER.*.STATSZ', {
-      callback: (error, event) => void (error ?? senders.add(event.subject)),
+      callback: (error, event) => {
+        if (!error) senders.add(event.subject);
+      },
     });
     connection.publish('$SYS.REQ.SERVER.PING');
     return waitUntil(() => senders.size >= servers, { timeoutMs: ANSWER_MS, everyMs: 10 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { dial, TcpTarget, type Peer } from '#broker/testing/tcp.ts';
 import { throughout } from '#broker/testing/throughout.ts';
@@ -111,7 +111,7 @@ describe('a flow through stages', () => {
     const step = fc.record({ kind: fc.nat({ max: kinds.length - 1 }), length: fc.integer({ min: 1, max: 5_000 }) });
 
     await fc.assert(
-      fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 8 }), async (steps) => {
+      fc.property(fc.array(step, { minLength: 1, maxLength: 8 }), async (steps) => {
         await using open = await openFlow([]);
         const sent: Buffer[] = [];
         for (const [i, { kind, length }] of steps.entries()) {

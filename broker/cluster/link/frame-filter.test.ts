@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { FrameFilter, type FrameAction } from './frame-filter.ts';
 
@@ -31,8 +31,8 @@ function piecesOf(bytes: Buffer, cuts: number[]): Buffer[] {
   return places.slice(1).flatMap((end, i) => (end === places[i] ? [] : [bytes.subarray(places[i], end)]));
 }
 
-test('drops exactly the chosen frames, however the bytes are cut', () => {
-  fc.assert(
+test('drops exactly the chosen frames, however the bytes are cut', async () => {
+  await fc.assert(
     fc.property(fc.array(frame), fc.array(fc.nat()), (frames, cuts) => {
       const { filter, passed } = open((subject) => (subject === 'drop' ? 'drop' : 'pass'));
 
@@ -43,9 +43,9 @@ test('drops exactly the chosen frames, however the bytes are cut', () => {
   );
 });
 
-test('keeps every frame whole while it is switched on and off, gets frames put in, and is taken out', () => {
+test('keeps every frame whole while it is switched on and off, gets frames put in, and is taken out', async () => {
   const steps = fc.array(fc.record({ cut: fc.nat(), isFiltering: fc.boolean(), inserts: fc.boolean() }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(frame), steps, fc.nat(), (frames, all, last) => {
       const { filter, state, passed } = open(() => 'pass');
       const pieces = piecesOf(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { dial, TcpTarget, unusedPort } from '#broker/testing/tcp.ts';
 import { until } from '#broker/testing/until.ts';
@@ -12,7 +12,7 @@ test('passes on every byte in both directions, with any chunk sizes', async () =
   const chunks = fc.array(fc.uint8Array({ maxLength: 70_000 }), { maxLength: 12 });
 
   await fc.assert(
-    fc.asyncProperty(chunks, chunks, async (up, down) => {
+    fc.property(chunks, chunks, async (up, down) => {
       const before = link.stats();
       const index = target.peers.length;
       using dialer = await dial(link.port);

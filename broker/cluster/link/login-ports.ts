@@ -98,7 +98,9 @@ export class LoginPorts {
       const far = tls === null ? link : encrypt({ ...login.tls, socket: link, host: HOST });
       const { nonce } = fieldsOf(frames[0]);
       const toServer = loggingIn(loginAnswer(login, typeof nonce === 'string' ? nonce : undefined));
-      const ended = (error: unknown): void => void (error && drop());
+      const ended = (error: unknown): void => {
+        if (error) drop();
+      };
       pipeline(near, rewriting(toServer), far, ended);
       pipeline(
         far,

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { AckGaps, type GapChange } from './ack-gaps.ts';
 
@@ -87,16 +87,18 @@ test('an open gap continues during a stall of the load generator', () => {
   expect(gaps.acked(2_000, 0)?.gap.lengthMs).toBe(2_000);
 });
 
-test('gaps are longer than 250 ms, opened once, closed once, and never overlap', () => {
+test('gaps are longer than 250 ms, opened once, closed once, and never overlap', async () => {
   const step = fc.record({
     verb: fc.constantFrom('take', 'ack', 'pause', 'resume'),
     after: fc.integer({ min: 0, max: 900 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const gaps = new AckGaps();
       const changes: GapChange[] = [];
-      const keep = (change: GapChange | null) => void (change && changes.push(change));
+      const keep = (change: GapChange | null) => {
+        if (change) changes.push(change);
+      };
       let clock = 0;
       let waiting = 0;
       for (const { verb, after } of steps) {

@@ -1,11 +1,11 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LatencyWindow } from './latency.ts';
 import { LatencyHistogram } from './model/latency-histogram.ts';
 
-test('a quantile is never below the exact one and at most 2.2 % above', () => {
+test('a quantile is never below the exact one and at most 2.2 % above', async () => {
   const latencies = fc.array(fc.double({ min: 0.001, max: 60_000, noNaN: true }), { minLength: 1, maxLength: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(latencies, fc.constantFrom(0.01, 0.5, 0.9, 0.99, 1), (values, q) => {
       const histogram = new LatencyHistogram();
       for (const value of values) histogram.add(value);

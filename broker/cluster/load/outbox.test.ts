@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Answer } from './answer.ts';
 import { Outbox, type Message } from './outbox.ts';
@@ -139,7 +139,7 @@ test('retries one message after 20 ms, and spreads the retries of a thousand', (
   expect(many.due(31).length).toBeLessThan(100);
 });
 
-test('counts each message exactly once, in any order of events', () => {
+test('counts each message exactly once, in any order of events', async () => {
   const step = fc.oneof(
     fc.record({ do: fc.constant('take' as const) }),
     fc.record({ do: fc.constant('send' as const) }),
@@ -152,7 +152,7 @@ test('counts each message exactly once, in any order of events', () => {
     fc.record({ do: fc.constant('wait' as const), ms: fc.integer({ min: 0, max: 12_000 }) }),
     fc.record({ do: fc.constant('disconnect' as const) }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 120 }), (steps) => {
       const outbox = new Outbox();
       const ends = new Map<number, string>();

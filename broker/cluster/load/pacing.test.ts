@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Pacer, sliceOf, windowOf } from './pacing.ts';
 
@@ -16,9 +16,9 @@ test.each([
   expect(sent).toBe(expected);
 });
 
-test('keeps the rate with time slices of any length', () => {
+test('keeps the rate with time slices of any length', async () => {
   const slices = fc.array(fc.double({ min: 0.01, max: 200, noNaN: true }), { minLength: 1, maxLength: 400 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 50_000 }), slices, (rate, lengths) => {
       const pacer = new Pacer(rate, 0);
       let now = 0;

@@ -128,7 +128,10 @@ export class ChangeRun {
   async askMetaLeader(request: MemberRequest): Promise<void> {
     for (let tries = 1; ; tries += 1) {
       try {
-        return void (await this.send(request, await this.placingLeader()));
+        {
+          await this.send(request, await this.placingLeader());
+          return;
+        }
       } catch (error) {
         if (tries === 3 || !isUnanswered(error)) throw error;
       }

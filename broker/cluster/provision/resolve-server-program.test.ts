@@ -59,7 +59,13 @@ describe.runIf(process.platform !== 'win32')('the source of the server program',
   test.each([
     ['is missing', 'server-program-missing', async (file: string) => rm(file)],
     ['is not executable', 'server-program-not-executable', async (file: string) => chmod(file, 0o644)],
-    ['is too old', 'server-program-too-old', async (file: string) => void (await standIn(file, '2.9.25'))],
+    [
+      'is too old',
+      'server-program-too-old',
+      async (file: string) => {
+        await standIn(file, '2.9.25');
+      },
+    ],
     ['is a folder', 'server-program-not-executable', async (file: string) => (await rm(file), await mkdir(file))],
     [
       'is another program',

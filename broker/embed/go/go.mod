@@ -1,3 +1,3 @@
 module jetlab/cluster
 
-go 1.19
+go 1.27

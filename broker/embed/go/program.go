@@ -66,7 +66,7 @@ func (p program) ask(answer any, arguments ...string) error {
 }
 
 func errorOf(output string) *Error {
-	for _, line := range strings.Split(output, "\n") {
+	for line := range strings.SplitSeq(output, "\n") {
 		var told struct {
 			Error *struct{ Code, Message, Help string }
 		}

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '../../testing/case-count.ts';
 import { modelHistory, type ModelPlan } from '../testing/model-history.ts';
@@ -26,8 +26,8 @@ const plans: fc.Arbitrary<ModelPlan> = fc.record({
 /** Regression cases: plans of simulated runs for which the checker wrongly reported a violation. */
 const found: ModelPlan[] = [];
 
-test('reports no violation in generated histories of a correct stream', () => {
-  fc.assert(
+test('reports no violation in generated histories of a correct stream', async () => {
+  await fc.assert(
     fc.property(plans, (plan) => {
       const verdict = check(modelHistory(plan));
 

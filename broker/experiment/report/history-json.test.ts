@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '../../testing/case-count.ts';
 import { check } from '../check/check.ts';
@@ -20,8 +20,8 @@ const model = (seed: number) =>
   });
 
 describe('a history written as JSON and read again', () => {
-  test('is exactly the same history', () => {
-    fc.assert(
+  test('is exactly the same history', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 0, max: 2 ** 32 - 1 }), (seed) => {
         const history = model(seed);
 

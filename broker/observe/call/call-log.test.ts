@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test, vi } from 'vitest';
 import { serverFrame } from '#broker/cluster/link/handshake/websocket-frames.ts';
 import type { Direction } from '#broker/cluster/link/index.ts';
@@ -58,7 +58,7 @@ test.each(['nats', 'websocket'] as const)(
   async (protocol) => {
     const cuts = fc.array(fc.nat(), { maxLength: 6 });
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(exchange, cuts, cuts), { maxLength: 12 }), async (all) => {
+      fc.property(fc.array(fc.tuple(exchange, cuts, cuts), { maxLength: 12 }), async (all) => {
         const lab = new FedPrograms();
         const client = lab.connect('api', protocol);
         const inbox = Buffer.from(INBOX);
@@ -116,7 +116,7 @@ test.each(['nats', 'websocket'] as const)(
     );
     const logged = vi.spyOn(process.stderr, 'write');
     await fc.assert(
-      fc.asyncProperty(fc.array(fc.tuple(fc.constantFrom<Direction>('up', 'down'), bytes)), async (chunks) => {
+      fc.property(fc.array(fc.tuple(fc.constantFrom<Direction>('up', 'down'), bytes)), async (chunks) => {
         const lab = new FedPrograms();
         const client = lab.connect('odd', protocol);
 
@@ -209,7 +209,7 @@ test('the ledger from the log is that which a watch holds', async () => {
       lab.programs.watch(watch);
       const client = lab.connect('api');
       client.up(INBOX);
-      for (const [n, make] of fc.sample(exchange, { seed: 1, numRuns: 60 }).entries())
+      for (const [n, make] of (await fc.sample(exchange, { seed: 1, numRuns: 60 })).entries())
         for (const [direction, text] of make(n + 1).frames) client.feed(direction, text);
       const { sent, taken } = await lab.programs.ledger(0);
       lab.programs.watch('none');

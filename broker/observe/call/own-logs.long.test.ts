@@ -16,11 +16,11 @@ describe.each([PRESENT_CLIENT, ...OTHER_CLIENTS].map((driver, seed) => ({ ...dri
 
         const steady = await compareWithOwnLog(lab, built, {
           name: 'A',
-          commands: commandsOf('A', seed + 10, COMMANDS),
+          commands: await commandsOf('A', seed + 10, COMMANDS),
         });
         const killed = await compareWithOwnLog(lab, built, {
           name: 'B',
-          commands: commandsOf('B', seed + 20, COMMANDS),
+          commands: await commandsOf('B', seed + 20, COMMANDS),
           killAt: 100 + seed,
         });
 

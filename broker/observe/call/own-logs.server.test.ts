@@ -8,7 +8,7 @@ test('has each call of a generated program once, with its result', async () => {
 
   const compared = await compareWithOwnLog(lab, PRESENT_CLIENT.build(lab.dir), {
     name: 'P',
-    commands: commandsOf('P', 1, 200),
+    commands: await commandsOf('P', 1, 200),
   });
 
   expect(compared).toBeGreaterThanOrEqual(200);

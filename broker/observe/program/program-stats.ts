@@ -76,7 +76,10 @@ export class ProgramStats {
 
   /** Records that the response to a publish has reached the program. */
   answered(call: CallRecord): void {
-    if (answerOf(call) === 'refused') return void this.total.refused++;
+    if (answerOf(call) === 'refused') {
+      this.total.refused++;
+      return;
+    }
     this.total.answered++;
     if (this.#second.answerMs.length < LEDGER_LENGTH) this.#second.answerMs.push((call.endedAt ?? call.at) - call.at);
     if (call.stream !== null && this.#streams.size < MAX_NAMES) this.#streams.add(call.stream);

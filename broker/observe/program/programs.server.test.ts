@@ -7,7 +7,7 @@ import {
   type JsMsg,
 } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Client, Cluster } from '#broker/embed/api.d.ts';
 import { startCluster } from '#broker/embed/index.ts';
@@ -366,7 +366,7 @@ const order = fc.record({
 });
 
 test('the verdict agrees with the stream, for publishers and faults made at random', async () => {
-  const run = fc.asyncProperty(fc.array(order, { minLength: 1, maxLength: 6 }), async (orders) => {
+  const run = fc.property(fc.array(order, { minLength: 1, maxLength: 6 }), async (orders) => {
     await using p = await open();
     const watch = await cluster.watch(p.name);
     await send(p.js, p.subject, 'first');

@@ -1,6 +1,6 @@
 module example.com/orders
 
-go 1.24
+go 1.27
 
 require jetlab/cluster v0.0.0
 

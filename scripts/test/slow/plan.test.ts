@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   BUDGET_SECONDS,
@@ -25,8 +25,8 @@ const slowFiles = fc
     }),
   );
 
-test('consecutive turns run every file, from any turn on', () => {
-  fc.assert(
+test('consecutive turns run every file, from any turn on', async () => {
+  await fc.assert(
     fc.property(slowFiles, fc.nat(), (all, first) => {
       const turns = Array.from({ length: planRun(all, [], first).shares }, (_, i) => planRun(all, [], first + i));
 
@@ -37,8 +37,8 @@ test('consecutive turns run every file, from any turn on', () => {
   );
 });
 
-test('a file of a changed feature runs, or is named because it would exceed the time', () => {
-  fc.assert(
+test('a file of a changed feature runs, or is named because it would exceed the time', async () => {
+  await fc.assert(
     fc.property(slowFiles, fc.nat(), (all, turn) => {
       const { files, postponed } = planRun(all, ['src-renderer/features/kv/KeyList.tsx'], turn);
 
@@ -51,8 +51,8 @@ test('a file of a changed feature runs, or is named because it would exceed the 
   );
 });
 
-test('consecutive rounds run every test of a long file, and each round fits a share', () => {
-  fc.assert(
+test('consecutive rounds run every test of a long file, and each round fits a share', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 60 }), fc.nat(300), fc.nat(), (count, secondsEach, first) => {
       const tests = Array.from({ length: count }, (_, i) => i);
       const rounds = tests.map((i) => testsOfRound(tests, count * secondsEach, first + i));

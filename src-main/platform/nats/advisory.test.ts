@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAdvisory } from './advisory.ts';
 import { RecentIds } from './recent-ids.ts';
@@ -81,9 +81,9 @@ test('ignores a message that is not a JSON object', () => {
   );
 });
 
-test('accepts fields of any type without an error, and keeps only simple facts', () => {
+test('accepts fields of any type without an error, and keeps only simple facts', async () => {
   const names = ['id', 'timestamp', 'time', 'seq', 'name', 'stream', 'consumer', 'leader', 'replicas', 'future'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(fc.constantFrom(...names), fc.jsonValue()), (sent) => {
       const advisory = parseAdvisory('$JS.EVENT.ADVISORY.STREAM.LEADER_ELECTED.X', JSON.stringify(sent), 1);
 

@@ -19,8 +19,7 @@ let isDone = false;
  * @returns whether it is worth trying to connect again
  */
 export function trustSystemAuthorities(): boolean {
-  // Do nothing on Node 22.12, which has no `setDefaultCACertificates`.
-  if (isDone || typeof setDefaultCACertificates !== 'function') return false;
+  if (isDone) return false;
   isDone = true;
   setDefaultCACertificates([...getCACertificates('default'), ...getCACertificates('system')]);
   return true;

@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { OPEN_ACCESS } from '#broker/cluster/access/model/lab-access.ts';
 import { caseCount } from '#broker/testing/case-count.ts';
@@ -65,8 +65,8 @@ function damage(path: string, change: (bytes: Buffer) => Buffer | null): void {
   else writeFileSync(path, bytes);
 }
 
-test.each(['database', 'setup'] as const)('the setup outlives any damage of the %s file', (file) => {
-  fc.assert(
+test.each(['database', 'setup'] as const)('the setup outlives any damage of the %s file', async (file) => {
+  await fc.assert(
     fc.property(damages, (change) => {
       using folder = tempFolder();
       damage(usedWorkspace(folder.path)[file], change);
@@ -78,8 +78,8 @@ test.each(['database', 'setup'] as const)('the setup outlives any damage of the 
   );
 });
 
-test('with both files damaged, the setup is the saved one or unknown, also at the next start', () => {
-  fc.assert(
+test('with both files damaged, the setup is the saved one or unknown, also at the next start', async () => {
+  await fc.assert(
     fc.property(damages, damages, (ofDatabase, ofFile) => {
       using folder = tempFolder();
       const files = usedWorkspace(folder.path);

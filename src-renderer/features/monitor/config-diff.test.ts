@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diffLines } from './config-diff.ts';
 
@@ -13,9 +13,9 @@ test('shows lines that differ between two nodes below each other, and equal line
   ]);
 });
 
-test('both texts can be read back from their difference', () => {
+test('both texts can be read back from their difference', async () => {
   const text = fc.array(fc.constantFrom('a', 'b', 'c', ''), { maxLength: 12 }).map((lines) => lines.join('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (left, right) => {
       const diff = diffLines(left, right);
       const side = (other: string) =>

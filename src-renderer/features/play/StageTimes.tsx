@@ -25,10 +25,9 @@ export function StageTimes({ service }: { service: string }) {
   const needed = stages[0]?.instancesNeeded ?? null;
   if (stages.length === 0) return null;
   const start = (wanted: number) =>
-    shown(
-      `Jetlab could not change ${service}`,
-      async () => void (await host.call('play.setService', { name: service, patch: { instances: wanted } })),
-    );
+    shown(`Jetlab could not change ${service}`, async () => {
+      await host.call('play.setService', { name: service, patch: { instances: wanted } });
+    });
 
   return (
     <Section title="Time" end={<span className="text-3 fs-11">median, p99</span>}>

@@ -4,7 +4,10 @@ import { leavePage } from '#renderer/state/leave-page.ts';
 
 /** Opens another project. A browser replaces the current page with it; the desktop app opens a new window. */
 export async function openProject(host: HostClient, workspace: string, path = '/'): Promise<void> {
-  if (window.jetlab !== undefined) return void (await host.call('window.openWorkspace', { workspace, path }));
+  if (window.jetlab !== undefined) {
+    await host.call('window.openWorkspace', { workspace, path });
+    return;
+  }
   const { url } = await host.call('project.open', { workspace, path });
   leavePage(() => location.assign(url));
 }

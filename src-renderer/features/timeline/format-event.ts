@@ -63,16 +63,14 @@ const SHOWN_ELSEWHERE = new Set(['electedAt', 'to', 'runId', 'why']);
 
 /** Formats an event's details for its panel, in reading order: `{ term: 13 }` -> "term 13". Empty ones are left out. */
 export function factsOf(event: TimelineEvent): [name: string, value: string][] {
-  return (
-    Object.entries(event.facts)
-      .filter(([name, value]) => value !== null && value !== '' && !SHOWN_ELSEWHERE.has(name))
-      // Leave out the duration of an event that is still in progress, because its title already shows the time so far.
-      .filter(([name]) => !(event.open && name === 'lengthMs'))
-      .map(([name, value]) => [
-        FACT_LABELS[name] ?? spaced(name),
-        typeof value === 'number' ? factNumber(name, value) : String(value),
-      ])
-  );
+  return Object.entries(event.facts)
+    .filter(([name, value]) => value !== null && value !== '' && !SHOWN_ELSEWHERE.has(name))
+    // Leave out the duration of an event that is still in progress, because its title already shows the time so far.
+    .filter(([name]) => !(event.open && name === 'lengthMs'))
+    .map(([name, value]) => [
+      FACT_LABELS[name] ?? spaced(name),
+      typeof value === 'number' ? factNumber(name, value) : String(value),
+    ]);
 }
 
 /** Display labels for those keys of `event.facts` that would be unclear to the user. */

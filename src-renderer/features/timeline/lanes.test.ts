@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
@@ -101,8 +101,8 @@ describe('actions', () => {
     expect(lay(acts).marks).toMatchObject([{ more: 2, label: 'n1 started +2' }]);
   });
 
-  test('no label lies over another mark of its row', () => {
-    fc.assert(
+  test('no label lies over another mark of its row', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.tuple(fc.integer({ min: 0, max: 89 }), fc.integer({ min: 0, max: 40 })), { maxLength: 40 }),
         (spans) => {
@@ -143,8 +143,8 @@ describe('elections', () => {
     ]);
   });
 
-  test('no label lies over another flag', () => {
-    fc.assert(
+  test('no label lies over another flag', async () => {
+    await fc.assert(
       fc.property(fc.array(fc.integer({ min: 0, max: 900 }), { maxLength: 60 }), (tenths) => {
         const flags = lay(tenths.toSorted((a, b) => a - b).map((t, i) => flag(i, t / 10)));
         expectApart(

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { changeBetween, clampProblem, nestsTooDeep } from './editor-text.ts';
 
-test('the change between two texts turns the first into the second', () => {
-  fc.assert(
+test('the change between two texts turns the first into the second', async () => {
+  await fc.assert(
     fc.property(fc.string(), fc.string(), (before, after) => {
       const { from, to, insert } = changeBetween(before, after);
 

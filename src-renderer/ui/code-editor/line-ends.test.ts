@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { editedText } from './line-ends.ts';
 
@@ -16,8 +16,8 @@ test.each(['a\nb', 'a\r\nb\nc', 'a\rb\r\n', '\n\r\n', '', 'a'])('edits %j unchan
   expect(editedText(text).inner).toBe(text);
 });
 
-test('changes nothing that the user did not edit', () => {
-  fc.assert(
+test('changes nothing that the user did not edit', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom('a', '\r', '\n', '\r\n')), (parts) => {
       const text = parts.join('');
       const { inner, outer, positionOf } = editedText(text);

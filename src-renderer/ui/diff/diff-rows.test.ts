@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diffRows, foldSame } from './diff-rows.ts';
 
@@ -14,11 +14,11 @@ test('shows added and removed lines without a counterpart', () => {
   expect(diffRows('a\nb\n', 'a\n').rows.at(-1)).toMatchObject({ kind: 'removed', after: null });
 });
 
-test('shows all lines of both texts in their order', () => {
+test('shows all lines of both texts in their order', async () => {
   const text = fc
     .array(fc.stringMatching(/^[ab]{0,2}$/), { maxLength: 12 })
     .map((lines) => lines.map((l) => `${l}\n`).join(''));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const { rows } = diffRows(before, after);
       const side = (of: 'before' | 'after') => rows.flatMap((row) => (row[of] ? [`${row[of].text}\n`] : [])).join('');

@@ -69,7 +69,9 @@ export function startWatchdog(pid: number, mark: RunMark): Watchdog {
   watchdog.stdin?.on('error', () => undefined);
   watchdog.unref();
   return {
-    signal: (signal) => void (isWindows || watchdog.stdin?.write(`${signal.slice(3)}\n`)),
+    signal: (signal) => {
+      if (!isWindows) watchdog.stdin?.write(`${signal.slice(3)}\n`);
+    },
     end() {
       watchdog.ref();
       // On Windows, the caller has already killed the whole tree.

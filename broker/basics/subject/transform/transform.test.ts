@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { isSubset } from '../subject.ts';
 import { isMappedAway, mappingLoops, mappingShares, mapSubject } from './mapping.ts';
@@ -34,7 +34,7 @@ describe('transforms', () => {
     expect(transformed('a.*', 'b.{{random(0)}}', 'a.x', () => 0.99)).toBe('b.0');
   });
 
-  test('every result matches the pattern of possible results', () => {
+  test('every result matches the pattern of possible results', async () => {
     const fn = fc.constantFrom(
       'x',
       '{{wildcard(1)}}',
@@ -45,7 +45,7 @@ describe('transforms', () => {
       '{{left(1,1)}}',
     );
     const token = fc.stringMatching(/^[a-e-]{1,6}$/).filter((text) => !/^-+$|^--/.test(text));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fn, { minLength: 1, maxLength: 4 }), token, token, (destination, a, b) => {
         const { transform } = parseTransform('s.*.*', destination.join('.'));
         if (transform === null) throw new Error('refused');
@@ -72,8 +72,8 @@ describe('partitions', () => {
     expect(partitionOf('x', 7)).toBe(partitionOf('x', 7));
   });
 
-  test('converts text to bytes and back', () => {
-    fc.assert(fc.property(fc.string({ unit: 'grapheme' }), (text) => textOf(bytesOf(text)) === text));
+  test('converts text to bytes and back', async () => {
+    await fc.assert(fc.property(fc.string({ unit: 'grapheme' }), (text) => textOf(bytesOf(text)) === text));
   });
 });
 

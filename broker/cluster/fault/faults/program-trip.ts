@@ -29,7 +29,9 @@ export function programTrip(kind: TripKind): Fault {
       return {
         facts: { program: recipe.program },
         isOver: 'at-proof',
-        heal: async () => void (await end()),
+        heal: async () => {
+          await end();
+        },
         prove: async (signal) => {
           while (!signal.aborted && (await programs.tripState(id)).count < trip.count) await delay(POLL_MS);
           const state = await end();

@@ -50,10 +50,6 @@ const catalogue = {
           message: `The lab for ${d.workspace} does not answer. Its host was started with pid ${d.silentPid}.`,
           help: 'If that host is suspended or hangs, resume or end it. If it has ended, start a lab with `jetlab up`.',
         },
-  'node-too-old': (d: { version: string }) => ({
-    message: `A lab needs Node 22.18 or later, and this is ${d.version}.`,
-    help: 'Start it with `jetlab`, which finds a newer Node, or install Node 24.',
-  }),
   'node-exited-at-start': (d: {
     node: string;
     exitCode: number | null;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hasQuorum, quorumOf, tolerates } from './topology.ts';
 
@@ -13,8 +13,8 @@ test.each([
   expect(tolerates(replicas)).toBe(down);
 });
 
-test('two disjoint sets of members never both have quorum', () => {
-  fc.assert(
+test('two disjoint sets of members never both have quorum', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 9 }), fc.integer({ min: 0, max: 9 }), (replicas, left) => {
       const right = replicas - Math.min(left, replicas);
 
@@ -23,8 +23,8 @@ test('two disjoint sets of members never both have quorum', () => {
   );
 });
 
-test('a group works with exactly the tolerated number of members down, and not with one more', () => {
-  fc.assert(
+test('a group works with exactly the tolerated number of members down, and not with one more', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 9 }), (replicas) => {
       expect(hasQuorum(replicas - tolerates(replicas), replicas)).toBe(true);
       expect(hasQuorum(replicas - tolerates(replicas) - 1, replicas)).toBe(false);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { generate } from 'mqtt-packet';
 import { expect, test } from 'vitest';
 import type { ConnectInfo } from '../connect-info.ts';
@@ -55,8 +55,8 @@ const Client = fc.record({
   cuts: fc.array(fc.nat(), { minLength: 1, maxLength: 6 }),
 });
 
-test('only a client with the right login passes, in any protocol and however its bytes are cut', () => {
-  fc.assert(
+test('only a client with the right login passes, in any protocol and however its bytes are cut', async () => {
+  await fc.assert(
     fc.property(Client, ({ speaks, isFramed, name, user, pass, hasWill, cuts }) => {
       const login = {
         ...(user && { username: user }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LabShape, nodesOf, sitesOf } from '../../lab/model/lab-shape.ts';
 import { clientPortsOf, dialsOfSlot, portBlock, portsOf, routeLinksOf } from '../../ports/model/port-block.ts';
@@ -41,8 +41,8 @@ test.each([3, 5] as const)('a lab of %i has the same ports and links before its 
   expect(blockOf(foundingMembers(size))).toEqual(blockOf(size));
 });
 
-test('whatever joins and leaves, every pair has one link, and only its first node dials it', () => {
-  fc.assert(
+test('whatever joins and leaves, every pair has one link, and only its first node dials it', async () => {
+  await fc.assert(
     fc.property(histories, (labs) => {
       for (const lab of labs) {
         const [block, links] = [blockOf(lab), routeLinksOf(sitesOf(lab))];
@@ -63,8 +63,8 @@ test('whatever joins and leaves, every pair has one link, and only its first nod
   );
 });
 
-test('no name is used twice, the first addresses stay, and a node that stays keeps its own ports', () => {
-  fc.assert(
+test('no name is used twice, the first addresses stay, and a node that stays keeps its own ports', async () => {
+  await fc.assert(
     fc.property(histories, (labs) => {
       const seen = new Set<string>();
       labs.forEach((lab, i) => {

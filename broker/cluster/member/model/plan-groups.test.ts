@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { formatResult } from './format.ts';
 import { planBalance } from './plan-balance.ts';
@@ -35,8 +35,8 @@ function surveyOf(streams: readonly string[][], connected: string[]): Survey {
   };
 }
 
-test('a removal asks exactly when an acked message can be on no other running node', () => {
-  fc.assert(
+test('a removal asks exactly when an acked message can be on no other running node', async () => {
+  await fc.assert(
     fc.property(fc.subarray(NODES.slice(1)), fc.subarray(NODES), (others, connected) => {
       const members = ['n1', ...others];
       const subsets = members.reduce<string[][]>((all, node) => all.flatMap((set) => [set, [...set, node]]), [[]]);
@@ -100,8 +100,8 @@ test('a new node is promised only the streams whose max_bytes fit into the limit
   expect(planFilling({ ...survey, groups }, { node: 'n3', names: ['n3'] })).toMatchObject([{ stream: 'S0' }]);
 });
 
-test('after balancing, no follower has two leaders fewer than the leader of its group', () => {
-  fc.assert(
+test('after balancing, no follower has two leaders fewer than the leader of its group', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.shuffledSubarray(NODES, { minLength: 1 }), { maxLength: 30, size: 'max' }), (streams) => {
       const planned = new Map(
         planBalance(surveyOf(streams, NODES)).map(({ stream, candidates }) => [stream, candidates[0]]),
@@ -117,14 +117,14 @@ test('after balancing, no follower has two leaders fewer than the leader of its 
   );
 });
 
-test('no choice of leaders is more even than the one that balancing plans', () => {
+test('no choice of leaders is more even than the one that balancing plans', async () => {
   const unevenness = (leaders: readonly string[]): number =>
     NODES.reduce((sum, node) => sum + leaders.filter((leader) => leader === node).length ** 2, 0);
   const anyStreams = fc.array(fc.shuffledSubarray(NODES, { minLength: 1, maxLength: 3 }), {
     maxLength: 7,
     size: 'max',
   });
-  fc.assert(
+  await fc.assert(
     fc.property(anyStreams, (streams) => {
       const choices = streams.reduce<string[][]>(
         (all, members) => all.flatMap((leaders) => members.map((node) => [...leaders, node])),

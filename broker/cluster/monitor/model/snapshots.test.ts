@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { goDurationMs } from '#basics/text/go-duration.ts';
 import { Connz } from './connz.ts';
@@ -14,9 +14,9 @@ describe.each(Object.entries(schemas))('%s', (_, schema) => {
     expect(schema.safeParse({}).success).toBe(true);
   });
 
-  test('accepts known fields with values of any type', () => {
+  test('accepts known fields with values of any type', async () => {
     const names = [...Object.keys('shape' in schema ? schema.shape : { SYS: 0 }), 'a_name_of_the_future'];
-    fc.assert(
+    await fc.assert(
       fc.property(fc.dictionary(fc.constantFrom(...names), fc.jsonValue()), (answer) => {
         expect(schema.safeParse(answer).success).toBe(true);
       }),

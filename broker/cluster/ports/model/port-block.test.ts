@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NAMED_SHAPES, sitesOf } from '../../lab/model/lab-shape.ts';
 import { BLOCK_COUNT, BLOCK_STEP, portBlock, portsOf, ringLinks } from './port-block.ts';
@@ -37,8 +37,8 @@ test('two regions with three edges fit between two neighbouring blocks', () => {
   expect(new Set(ports).size).toBe(ports.length);
 });
 
-test('no port occurs twice in one block or in two blocks of a series', () => {
-  fc.assert(
+test('no port occurs twice in one block or in two blocks of a series', async () => {
+  await fc.assert(
     fc.property(
       fc.integer({ min: 1024, max: 55_000 }),
       fc.integer({ min: 1, max: 9 }),

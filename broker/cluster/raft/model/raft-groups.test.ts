@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from './raft-groups.ts';
 import { parseGroupId, type NodeView } from './raft-view.ts';
@@ -302,12 +302,12 @@ describe('how far a member is behind', () => {
   });
 });
 
-test('leader, quorum and roles of a group are consistent, whichever nodes answer', () => {
+test('leader, quorum and roles of a group are consistent, whichever nodes answer', async () => {
   const state = fc.constantFrom<NodeView['state']>('ready', 'joining', 'down');
   const name = fc.constantFrom<Look>('healthy', 'leaderKilled', 'elected', 'catchingUp', 'recovered');
   const routes = fc.option(fc.subarray(['n1', 'n2', 'n3']), { nil: null });
   const step = fc.record({ name, states: fc.tuple(state, state, state), routes: fc.tuple(routes, routes, routes) });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 4 }), (steps) => {
       let memory = NO_RAFT_MEMORY;
       for (const { name: from, states, routes: ways } of steps) {

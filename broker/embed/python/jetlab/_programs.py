@@ -1,18 +1,15 @@
 """Trips and watches of the programs that connect to a cluster. `jetlab.cluster` makes and exports them."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import time
 from collections.abc import Callable
 from dataclasses import dataclass, fields
-from typing import Any, Literal, TypeVar
+from typing import Any, Literal
 
 from ._errors import ClusterError, error_of
 
 _PAUSE_SECONDS = 0.1
-_T = TypeVar("_T")
 
 
 @dataclass(frozen=True)
@@ -202,7 +199,7 @@ def millis(seconds: float) -> str:
     return f"{round(seconds * 1000)}ms"
 
 
-def _read(kind: type[_T], values: dict[str, Any]) -> _T:
+def _read[T](kind: type[T], values: dict[str, Any]) -> T:
     """Makes a data class from JSON, in which `stored_twice` is called `storedTwice`."""
     by_name = {name.lower(): value for name, value in values.items()}
     return kind(*(by_name[field.name.replace("_", "")] for field in fields(kind)))  # type: ignore[arg-type]

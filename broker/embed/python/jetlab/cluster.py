@@ -7,8 +7,6 @@
 It runs the command line of Jetlab: the one in the variable JETLAB, else `jetlab` in PATH, else that of your npm project.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

@@ -19,7 +19,10 @@ export async function listCallers(log: CallLog): Promise<{ programs: Caller[]; f
   let folded = 0;
   await visitInTurns(log.calls, (call) => {
     const own = countsOf(call.client);
-    if (call.isFolded) return void folded++;
+    if (call.isFolded) {
+      folded++;
+      return;
+    }
     own.calls++;
     if (isProblem(levelOf(call))) own.errors++;
     if (call.operation === 'skipped') own.skipped += call.count;

@@ -45,7 +45,7 @@ export const OTHER_CLIENTS: readonly Driver[] = [
     isHere: existsSync(join(ROOT, 'usr/include/nats/nats.h')) && runs('cc', '--version'),
     build(dir, source = 'driver') {
       const paths = ['-idirafter', join(ROOT, 'usr/include'), `-L${LIBRARIES}`, `-Wl,-rpath-link,${LIBRARIES}`];
-      execFileSync('cc', [join(SOURCES, `${source}.c`), '-o', join(dir, 'c'), ...paths, '-lnats']);
+      execFileSync('cc', ['-std=gnu23', join(SOURCES, `${source}.c`), '-o', join(dir, 'c'), ...paths, '-lnats']);
       return {
         program: join(dir, 'c'),
         args: (...given) => given,

@@ -4,7 +4,7 @@ import { createInterface } from 'node:readline';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect } from 'vitest';
 import { until, type TestCluster } from '#broker/testing/index.ts';
 import { MAX_PAGE } from '../model/call-log.ts';
@@ -29,7 +29,7 @@ const OPERATIONS: Record<string, string> = {
 };
 
 /** The commands of a program. Each subject is used once, so that a call cannot be taken for another. */
-export function commandsOf(name: string, seed: number, count: number): string[] {
+export async function commandsOf(name: string, seed: number, count: number): Promise<string[]> {
   const data = fc.constantFrom('x', '{"stream":"no"}', 'größe', 'y'.repeat(5_000), 'z'.repeat(40_000));
   const key = fc.constantFrom('a', 'b', 'c.d', 'e', 'f');
   const command = fc.oneof(
@@ -41,7 +41,7 @@ export function commandsOf(name: string, seed: number, count: number): string[] 
     fc.constantFrom(`info ${name}`, 'info MISSING'),
     fc.array(fc.constantFrom('a', 'n', 't', 'p'), { minLength: 1, maxLength: 3 }).map((all) => `fetch ${all.join('')}`),
   );
-  return fc.sample(command, { seed, numRuns: count }).map((line, at) => line.replace('#', String(at)));
+  return (await fc.sample(command, { seed, numRuns: count })).map((line, at) => line.replace('#', String(at)));
 }
 
 /**

@@ -1,10 +1,10 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Causes } from './causes.ts';
 import { readIds } from './ids.ts';
 import type { Input, Output } from './work.ts';
 
-const UUIDS = fc.sample(fc.noBias(fc.uuid()), { seed: 1, numRuns: 100 });
+const UUIDS = await fc.sample(fc.noBias(fc.uuid()), { seed: 1, numRuns: 100 });
 const idsOf = (body: unknown) => readIds({ subject: '', headers: '', payload: JSON.stringify(body) }, 64);
 const each = <T>(count: number, make: (n: number) => T): T[] => Array.from({ length: count }, (_, n) => make(n));
 
@@ -25,9 +25,9 @@ function knownCauses(inputs: Input[], outputs: Output[]): (number | null)[] {
     .map((cause) => (cause?.certainty === 'known' ? inputs.indexOf(cause.inputs[0]!) : null));
 }
 
-test('an amount that equals the number of an order ties nothing, and a copied number ties each result', () => {
+test('an amount that equals the number of an order ties nothing, and a copied number ties each result', async () => {
   const amounts = fc.array(fc.noBias(fc.integer({ min: 1, max: 40 })), { minLength: 40, maxLength: 40 });
-  fc.assert(
+  await fc.assert(
     fc.property(amounts, (amount) => {
       const orders = each(40, (n) => got(n, 200 + 10 * n, { order: n + 1, amount: amount[39 - n] }));
       const results = (isCopied: boolean) =>

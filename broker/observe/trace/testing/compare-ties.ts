@@ -26,7 +26,7 @@ export async function compareTies(
   seed: number,
   orders: number,
 ): Promise<TieFigures> {
-  await using system = new GeneratedSystem(kind, seed);
+  await using system = await GeneratedSystem.generate(kind, seed);
   const urls = [lab.urls].flat();
   await system.start(urls, urls.length);
   const own = await connect({ servers: urls, name: 'jetlab-own-log', reconnectTimeWait: 50 });

@@ -3,7 +3,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream, jetstreamManager, type JsMsg } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect, headers, type MsgHdrs, type NatsConnection } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /*
  * A system of three to six programs that keeps its own log of cause and effect.
@@ -58,12 +58,16 @@ export class GeneratedSystem implements AsyncDisposable {
   #atWork = 0;
   #lastWorkAt = 0;
 
-  constructor(kind: SystemKind, seed: number) {
-    this.#kind = kind;
-    const [plans = []] = fc.sample(fc.array(PROGRAM, { minLength: 3, maxLength: 6, size: 'max' }), {
+  static async generate(kind: SystemKind, seed: number): Promise<GeneratedSystem> {
+    const [plans = []] = await fc.sample(fc.array(PROGRAM, { minLength: 3, maxLength: 6, size: 'max' }), {
       seed,
       numRuns: 1,
     });
+    return new GeneratedSystem(kind, seed, plans, await fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 997 }));
+  }
+
+  private constructor(kind: SystemKind, seed: number, plans: Omit<Plan, 'name' | 'subject'>[], chances: number[]) {
+    this.#kind = kind;
     // The second program reads a stream and sends to the third, so that each system has a stream and a tie to find.
     this.#plans = plans.map((plan, at) => ({
       ...plan,
@@ -72,7 +76,7 @@ export class GeneratedSystem implements AsyncDisposable {
       name: `${NAMES[at]}-s${seed}`,
       subject: `s${seed}.${NAMES[at]}`,
     }));
-    this.#chances = fc.sample(fc.noBias(fc.nat(999)), { seed, numRuns: 997 }).map((chance) => chance / 1_000);
+    this.#chances = chances.map((chance) => chance / 1_000);
     this.programs = this.#plans.map(({ name }) => name);
     this.streams = this.#plans.slice(1).flatMap(({ how, name }) => (how === 'stream' ? name : []));
   }

@@ -36,7 +36,11 @@ export class TracedPrograms implements AsyncDisposable {
         await (await js.consumers.get(stream, name)).consume({ callback: (message) => void handle(message) });
       },
       async listen(subject: string, answer?: string) {
-        nc.subscribe(subject, { callback: (_, message) => void (answer !== undefined && message.respond(answer)) });
+        nc.subscribe(subject, {
+          callback: (_, message) => {
+            if (answer !== undefined) message.respond(answer);
+          },
+        });
         await nc.flush();
       },
     };

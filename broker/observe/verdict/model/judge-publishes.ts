@@ -201,7 +201,10 @@ function judgeUnsettled(
     return tally.cannotTell('whether it was sent again: after the crash, another payload repeats an id of it');
   if (mustSurviveKill && isStored) return;
   const waited = e.now - (last.reply === null ? last.at : Math.max(last.at, e.to));
-  if (waited < (last.reply === null ? IN_TRANSIT_MS : e.patienceMs)) return void tally.open++;
+  if (waited < (last.reply === null ? IN_TRANSIT_MS : e.patienceMs)) {
+    tally.open++;
+    return;
+  }
   const isUnclear = message.isOneOfEquals && last.reply !== null && work === undefined && !isKeyWrite(last);
   if (isUnclear && !(isStored && result))
     return tally.cannotTell('whether it was sent again: the program sends equal messages without a Nats-Msg-Id');

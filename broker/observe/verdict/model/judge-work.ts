@@ -135,7 +135,10 @@ function judgeMissing(
   const killedAt = kill !== null && kill - last.repliedAt < e.record.resultWaitMs ? kill : null;
   if (!isInPeriod(killedAt ?? last.repliedAt, e)) return;
   if (isTouched && judgeSetAside(entry, stream, e.record, tally)) return;
-  if (!isTouched || e.now - last.repliedAt < Math.max(e.record.resultWaitMs, e.patienceMs)) return void tally.open++;
+  if (!isTouched || e.now - last.repliedAt < Math.max(e.record.resultWaitMs, e.patienceMs)) {
+    tally.open++;
+    return;
+  }
   const isGuessed = ({ matches }: Entry) =>
     matches.some(({ by, attempt }) => by === 'guess' && Math.abs(attempt.at - last.at) < e.record.resultWaitMs);
   if (e.record.entries.some(isGuessed)) return tally.cannotTell(UNTIED);

@@ -140,8 +140,9 @@ describe('jetlab mcp', () => {
     const assistant = await assistantOf(lab, { args: ['--allow', 'flood'] });
     const latency = { kind: 'link.latency', target: ['n1', 'n2'], options: { ms: 20 }, for: '5m' };
     const cancel = new AbortController();
-    const onprogress = ({ message }: { message?: string | undefined }) =>
-      void (message?.startsWith('Set') && cancel.abort());
+    const onprogress = ({ message }: { message?: string | undefined }) => {
+      if (message?.startsWith('Set')) cancel.abort();
+    };
 
     await expect(
       assistant.call('fault', { ...latency, measure: 'NEW' }, { signal: cancel.signal, onprogress }),

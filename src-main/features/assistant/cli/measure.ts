@@ -40,6 +40,8 @@ export async function startLoad(lab: Lab, stream: string) {
       await stop();
       return until('Stopping the load', ({ at }) => at === 'ended');
     },
-    [Symbol.asyncDispose]: async () => void (await stop()),
+    [Symbol.asyncDispose]: async () => {
+      await stop();
+    },
   };
 }

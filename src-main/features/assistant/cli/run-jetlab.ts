@@ -47,7 +47,10 @@ export async function runJetlab(args: readonly string[], options: RunOptions = {
     },
   });
   if (options.outlives) for (const handle of [child, child.stdout as Socket, child.stderr as Socket]) handle.unref();
-  const interrupt = () => void (options.cancelsByInput ? child.stdin.end() : child.kill());
+  const interrupt = () => {
+    if (options.cancelsByInput) child.stdin.end();
+    else child.kill();
+  };
   options.signal?.addEventListener('abort', interrupt);
   // Ignores write errors, because the child may exit before it has read all its input.
   child.stdin.on('error', () => undefined);

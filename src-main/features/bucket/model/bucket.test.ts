@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { checkStreamConfig, withStreamDefaults, type StreamConfig } from '#features/config/model/stream/index.ts';
@@ -87,7 +87,7 @@ function properties<Draft extends BucketDraft>(
 ): void {
   const sound = drafts.filter((draft) => !checkBucket(kind, draft, place).some(isError));
 
-  test('an update gives a sound stream with the new options, and keeps what buckets do not have', () => {
+  test('an update gives a sound stream with the new options, and keeps what buckets do not have', async () => {
     const property = fc.property(sound, sound, (now, next) => {
       fc.pre(bucketChanges(kind, now, next).every(({ refused }) => refused === undefined));
       const created = withStreamDefaults(kind.streamOf(now));
@@ -100,7 +100,7 @@ function properties<Draft extends BucketDraft>(
       expect(updated).toMatchObject({ future: 1, metadata: { '_nats.ver': '2.15.1' } });
       expect(checkStreamConfig(updated, { servers: 5, existing: [] }).filter(isError)).toEqual([]);
     });
-    fc.assert(property, { seed: 26, numRuns: caseCount(60) });
+    await fc.assert(property, { seed: 26, numRuns: caseCount(60) });
   });
 
   test('can have a replica on each server, and at most five', () => {

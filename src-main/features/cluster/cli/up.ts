@@ -1,7 +1,7 @@
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { isJetlabError } from '#basics/errors/errors.ts';
 import { integer } from '#cli/arguments.ts';
-import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
+import type { Cli } from '#cli/cli.ts';
 import { findProject } from '#platform/workspace/project-folder.ts';
 import type { UpOptions } from './up/up-options.ts';
 
@@ -44,7 +44,6 @@ export function upCommand(up: Command, cli: () => Cli): void {
       if (options.confirm && !options.apply) up.error("error: option '--confirm' needs option '--apply'");
       if (options.apply && cli().project === null)
         up.error("error: option '--apply' needs a project with a jetlab.yaml");
-      requireNodeForLabs();
       if (!options.temporary && process.send === undefined) remarkOnUnusedProject(cli());
       if (options.temporary) await (await import('./up/temporary.ts')).upTemporary(cli(), options);
       // With an IPC channel, this process is the child of `up --detach`. It only starts the lab, because the parent

@@ -1,6 +1,6 @@
 import { isJetlabError } from '#basics/errors/errors.ts';
 import { checkAdditions } from '#broker/cluster/config/index.ts';
-import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
+import type { Cli } from '#cli/cli.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { invalidLines } from '../model/invalid-lines.ts';
 
@@ -24,7 +24,6 @@ export async function writeStoppedConfig(cli: Cli, text: string): Promise<boolea
   }
   const problem = checkAdditions(text);
   if (problem !== null) throw invalidLines(problem);
-  requireNodeForLabs();
   const { recoverPorts } = await import('../service/lab-ports.ts');
   const workspace = (await import('#platform/workspace/workspace.ts')).Workspace.open(cli.workspaceDir, recoverPorts);
   try {

@@ -10,7 +10,9 @@ export interface Keychain {
 export const systemKeychain: Keychain = {
   read: async (name) => (await entry(name)).getPassword(),
   write: async (name, secret) => (await entry(name)).setPassword(secret),
-  remove: async (name) => void (await (await entry(name)).deletePassword()),
+  remove: async (name) => {
+    await (await entry(name)).deletePassword();
+  },
 };
 
 async function entry(name: string) {

@@ -37,12 +37,12 @@ export class RemoteHistory implements Disposable {
     this.#options = options;
     if (keeps) {
       target.watch.pollSlowlyWhile(() => target.isHeld);
-      target.watch.onAssets(() => target.watch.completeAt !== null && void this.#service);
+      target.watch.onAssets(() => target.watch.completeAt !== null && this.#service());
     }
     this.served = serve(historyPart, {
-      'history.things': (input, caller) => this.#service.served['history.things'].handler(input, caller),
-      'history.series': (input, caller) => this.#service.served['history.series'].handler(input, caller),
-      'history.changes': (input, caller) => this.#service.served['history.changes'].handler(input, caller),
+      'history.things': (input, caller) => this.#service().served['history.things'].handler(input, caller),
+      'history.series': (input, caller) => this.#service().served['history.series'].handler(input, caller),
+      'history.changes': (input, caller) => this.#service().served['history.changes'].handler(input, caller),
     });
   }
 
@@ -56,7 +56,7 @@ export class RemoteHistory implements Disposable {
     this.#opened?.close();
   }
 
-  get #service(): HistoryService {
+  #service(): HistoryService {
     if (this.#opened === null) {
       const { target, file, onTrouble } = this.#options;
       mkdirSync(dirname(file), { recursive: true, mode: 0o700 });

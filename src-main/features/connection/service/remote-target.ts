@@ -87,8 +87,8 @@ export class RemoteTarget implements Target {
   }
 
   get run(): TargetSession {
-    if (this.#run === null) throw natsError('no-server', { request: this.state.value.connection.label });
-    return this.#run;
+    this.requireRunning();
+    return this.#run as TargetSession;
   }
 
   /** The id of the server that the connection is open to. */
@@ -101,7 +101,7 @@ export class RemoteTarget implements Target {
   }
 
   requireRunning(): void {
-    void this.run;
+    if (this.#run === null) throw natsError('no-server', { request: this.state.value.connection.label });
   }
 
   onRun(notify: () => void): () => void {

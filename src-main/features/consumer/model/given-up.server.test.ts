@@ -1,5 +1,5 @@
 import { AckPolicy, jetstream, jetstreamManager, type RetentionPolicy } from '@nats-io/jetstream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
@@ -42,7 +42,7 @@ test('the figures of a consumer never accuse it of more messages than it gave up
       advised.set(stream, (advised.get(stream) ?? new Set()).add(seq));
     },
   });
-  const situations = fc.sample(Situation, RUNS).entries();
+  const situations = (await fc.sample(Situation, RUNS)).entries();
   const found = { exact: 0, some: 0 };
   const play = async (): Promise<void> => {
     for (const [i, situation] of situations) {

@@ -1,5 +1,5 @@
 import { AckPolicy, jetstream, jetstreamManager, type ConsumerInfo, type RetentionPolicy } from '@nats-io/jetstream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { startTestCluster, until } from '#broker/testing/index.ts';
@@ -37,7 +37,7 @@ const Situation = fc.record({
 type Situation = typeof Situation extends fc.Arbitrary<infer T> ? T : never;
 
 test('a change of a consumer deletes the messages that the rule names, and no others', async () => {
-  const situations = fc.sample(Situation, RUNS).entries();
+  const situations = (await fc.sample(Situation, RUNS)).entries();
   const played: Awaited<ReturnType<typeof play>>[] = [];
   await Promise.all(
     Array.from({ length: AT_ONCE }, async () => {

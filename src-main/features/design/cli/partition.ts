@@ -85,7 +85,9 @@ export function addPartitionCommand(design: Command, cli: () => Cli): void {
 function tryPartitions(cli: Cli, input: TrialInput): Promise<void> {
   return withLab({ ...cli, context: null }, async (lab) => {
     const { host } = lab;
-    const print = (lines: string | string[]) => void (cli.out.isJson || cli.out.lines(lines));
+    const print = (lines: string | string[]) => {
+      if (!cli.out.isJson) cli.out.lines(lines);
+    };
     const until = async (what: string, fits: (trial: PartitionTrial) => boolean) => {
       const isFar = (trial: PartitionTrial | null) => trial !== null && (trial.at === 'ended' || fits(trial));
       const trial = await waitFor(lab, 'partition.trial', null, isFar, { what, withinMs: STEP_MS });

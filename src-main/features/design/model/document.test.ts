@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { subjectMatches } from '#basics/subject/subject.ts';
 import {
@@ -64,10 +64,10 @@ test('derives the number of distinct values from the type unless it is given', (
   expect(distinctOf({ name: 'p', type: 'string' })).toBeNull();
 });
 
-test('sample values fit their type, repeat for the same seed and match the subject', () => {
+test('sample values fit their type, repeat for the same seed and match the subject', async () => {
   const types = ['enum', 'string', 'slug', 'integer', 'uuid', 'date', 'pattern'] as const;
   const patterns = ['[a-z]{2}-[0-9]+', 'v\\d{1,3}(?:-rc\\d)?', '(?:north|south)_[A-F0-9]{4}', '^\\w+$'];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...types), fc.nat({ max: 2_000_000 }), (type, seed) => {
       const placeholder: Placeholder = {
         name: 'orderId',

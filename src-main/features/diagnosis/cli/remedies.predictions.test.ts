@@ -1,7 +1,7 @@
 import { jetstream, jetstreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
@@ -140,7 +140,7 @@ test('each way out for a stream, a bucket or a publish ends its cause, and delet
   const seeds = Array.from({ length: SITUATIONS }, (_, at) => FIRST_SEED + at).values();
   const work = async (): Promise<void> => {
     for (const seed of seeds) {
-      for (const made of fc.sample(situation, { seed, numRuns: 1 })) {
+      for (const made of await fc.sample(situation, { seed, numRuns: 1 })) {
         for (const isPublish of [false, true]) {
           for (let index = 0; ; index += 1) {
             const result = await tryWay(made, `S${seed}_${isPublish ? 'P' : 'S'}${index}`, isPublish, index);

@@ -169,7 +169,11 @@ test('given-up jobs are called so, and the audit’s way out brings back exactly
   await fill('TASKS', { retention: 'workqueue', num_replicas: 3 }, 'a', 'a', 'a', 'a');
   await manager.consumers.add('TASKS', { durable_name: 'w', ack_policy: 'explicit', max_deliver: 2, ack_wait: 2e8 });
   const worker = await jetstream(connection).consumers.get('TASKS', 'w');
-  const failing = await worker.consume({ callback: (job) => void (job.seq % 2 === 1 && job.ack()) });
+  const failing = await worker.consume({
+    callback: (job) => {
+      if (job.seq % 2 === 1) job.ack();
+    },
+  });
   await until('two jobs are given up', async () => {
     const { num_ack_pending: inFlight, num_redelivered: again } = await worker.info();
     return inFlight === 0 && again === 2;

@@ -84,14 +84,17 @@ test('a client that asks gets what Jetlab has said', { timeout: 600_000 + SITUAT
   const count = (what: string) => tally.set(what, (tally.get(what) ?? 0) + 1);
   const ways = new Set<string>();
   const wrong: string[] = [];
-  const random = Array.from({ length: SITUATIONS }, (_, i) => FIRST_SEED + i).map((seed) => ({
-    what: `seed ${seed}`,
-    name: `R${seed}`,
-    situation: randomConsumer(seed),
-    // If set, the test first runs the remedy that the diagnosis proposes, and checks the prediction for the state after
-    // that.
-    isMended: seed % 3 === 0,
-  }));
+  const random = await Array.fromAsync(
+    Array.from({ length: SITUATIONS }, (_, i) => FIRST_SEED + i),
+    async (seed) => ({
+      what: `seed ${seed}`,
+      name: `R${seed}`,
+      situation: await randomConsumer(seed),
+      // If set, the test first runs the remedy that the diagnosis proposes, and checks the prediction for the state after
+      // that.
+      isMended: seed % 3 === 0,
+    }),
+  );
   const found = Object.entries(FOUND).map(([what, situation], i) => ({
     what,
     name: `F${i}`,
@@ -131,8 +134,8 @@ test('a client that asks gets what Jetlab has said', { timeout: 600_000 + SITUAT
 });
 
 test('after a restart, consumers are judged by what is left of them', async () => {
-  const situations = Array.from({ length: Math.max(12, SITUATIONS / 20) }, (_, i) => {
-    const consumer = randomConsumer(FIRST_SEED + i);
+  const situations = await Array.fromAsync({ length: Math.max(12, SITUATIONS / 20) }, async (_, i) => {
+    const consumer = await randomConsumer(FIRST_SEED + i);
     return { name: `M${i}`, of: i % 2 === 0 ? inMemory(consumer) : consumer };
   });
   const played = await Promise.all(

@@ -23,8 +23,8 @@ const lab = forAllTests(async () => {
 });
 
 /** A random consumer whose deliveries all reach a client that records them. */
-function bookedConsumer(seed: number): RandomConsumer {
-  const { consumer, steps, ...rest } = randomConsumer(seed);
+async function bookedConsumer(seed: number): Promise<RandomConsumer> {
+  const { consumer, steps, ...rest } = await randomConsumer(seed);
   const { ack_policy, ack_wait, max_deliver, deliver_policy, opt_start_seq, filter_subject, filter_subjects } =
     consumer;
   const kept = { ack_policy, ack_wait, max_deliver, deliver_policy, opt_start_seq, filter_subject, filter_subjects };
@@ -108,7 +108,7 @@ test(
     const users = { 'no-inbox': lab.connection, 'no-pull': lab.connection, 'no-ack': lab.connection };
     const work = async (): Promise<void> => {
       for (const seed of seeds) {
-        const [name, of] = [`B${seed}`, bookedConsumer(seed)];
+        const [name, of] = [`B${seed}`, await bookedConsumer(seed)];
         const records: ClientRecords = { deliveries: [], lastSeqAtCreation: 0 };
         // Skip the case if it cannot be set up: the server refuses some random configurations.
         if ((await playRandom(lab.connection, users, { name, of, records }).catch(() => null)) === null) continue;

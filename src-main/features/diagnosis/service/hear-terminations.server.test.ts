@@ -13,7 +13,11 @@ test.each([
   const { streams, consumers } = await jetstreamManager(connection, { timeout: 20_000 });
   await streams.add({ name: 'JOBS', subjects: ['jobs'], retention: 'workqueue', max_msgs: 3 });
   await consumers.add('JOBS', { durable_name: 'w', ack_policy: 'explicit', deliver_subject: 'work' });
-  connection.subscribe('work', { callback: (_, job) => void (terminates && job.respond('+TERM')) });
+  connection.subscribe('work', {
+    callback: (_, job) => {
+      if (terminates) job.respond('+TERM');
+    },
+  });
   const timer = setInterval(() => connection.isClosed() || connection.publish('jobs'), 20);
   onTestFinished(() => clearInterval(timer));
   const host = opened.core.hostFor('cli', 'context/other');

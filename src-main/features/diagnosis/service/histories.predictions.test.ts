@@ -80,7 +80,7 @@ test(
     const seeds = Array.from({ length: SITUATIONS }, (_, at) => FIRST_SEED + at).values();
     const work = async (): Promise<void> => {
       for (const seed of seeds) {
-        const [name, history] = [`H${seed}`, randomHistory(seed)];
+        const [name, history] = [`H${seed}`, await randomHistory(seed)];
         const records = await playHistory(lab, name, history);
         const verdicts = await Promise.all([whyConsumer(name), whyStream(name)]);
         const text = verdicts.map((verdict) => textOf(verdict, history)).join('\n');

@@ -267,16 +267,12 @@ type Listed = readonly { name: string; subjects?: string[] | null | undefined }[
 /** The streams of the account. Only the first page of a long list is read. */
 function allStreams({ target, streams }: Sources): Promise<Listed> {
   const context = { request: 'the streams', timeoutMs: ANSWER_MS };
-  return (
-    target.run.account.api
-      .listStreams(context)
-      .then(({ streams: found }): Listed =>
-        Array.isArray(found) ? found.map((item) => streamDetail(item).config) : [],
-      )
-      // Fall back to the last known list. The request can time out, because the servers wait for streams without a
-      // leader.
-      .catch(() => streams())
-  );
+  return target.run.account.api
+    .listStreams(context)
+    .then(({ streams: found }): Listed => (Array.isArray(found) ? found.map((item) => streamDetail(item).config) : []))
+    // Fall back to the last known list. The request can time out, because the servers wait for streams without a
+    // leader.
+    .catch(() => streams());
 }
 
 /** Stream subjects that differ from this subject by a typo. */

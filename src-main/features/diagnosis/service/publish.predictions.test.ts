@@ -1,6 +1,6 @@
 import { jetstreamManager, type JetStreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { headers as newHeaders, type NatsConnection } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isJetlabError } from '#basics/errors/errors.ts';
 import { parseDuration } from '#basics/text/duration.ts';
@@ -45,7 +45,7 @@ test(`${COUNT * STEPS} messages at random`, async () => {
   const seeds = Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at);
   const work = async () => {
     for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
-      const [made] = fc.sample(situation, { seed, numRuns: 1 });
+      const [made] = await fc.sample(situation, { seed, numRuns: 1 });
       if (made) await play(made, `s${seed}`, tally);
     }
   };

@@ -1,6 +1,6 @@
 import { jetstream, jetstreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { headers as newHeaders } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
@@ -67,7 +67,7 @@ test(`${COUNT} messages at random`, async () => {
   const seeds = Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at);
   const work = async () => {
     for (let seed = seeds.shift(); seed !== undefined; seed = seeds.shift()) {
-      const [made] = fc.sample(situation, { seed, numRuns: 1 });
+      const [made] = await fc.sample(situation, { seed, numRuns: 1 });
       if (made) await play(made, `k${seed}`, tally);
     }
   };

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { readRaftMessage } from '#broker/cluster/raft/model/election/raft-message.ts';
@@ -158,9 +158,9 @@ function delayed(messages: readonly ObservedMessage[], lateMs: Record<NodeName, 
     .toSorted((a, b) => a.at - b.at);
 }
 
-test('the same votes in the order of cause, however late each connection is', () => {
+test('the same votes in the order of cause, however late each connection is', async () => {
   const late = fc.integer({ min: 0, max: 80 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.constantFrom('killed-leader', 'healed-follower', 'shorter-log', 'step-down'),
       fc.record({ n1: late, n2: late, n3: late }),

@@ -1,5 +1,5 @@
 import { Command } from 'commander';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { FaultRecipe, LinkAim, NodeAim } from '#broker/cluster/fault/model/fault.ts';
 import { writeFaultCommand } from '../model/fault-command.ts';
@@ -95,7 +95,7 @@ describe('reads the arguments of `fault add`', () => {
   });
 });
 
-test('writes every fault recipe as a command that is read back as the same recipe', () => {
+test('writes every fault recipe as a command that is read back as the same recipe', async () => {
   const node = fc.constantFrom('n1', 'n2', 'n3').map(n);
   const group = fc.constantFrom('meta', 'stream/ORDERS', 'consumer/ORDERS/billing', 'stream/meta', 'consumer/stream/x');
   const aim: fc.Arbitrary<NodeAim> = fc.oneof(
@@ -154,7 +154,7 @@ test('writes every fault recipe as a command that is read back as the same recip
     ),
   ) as fc.Arbitrary<FaultRecipe>;
 
-  fc.assert(
+  await fc.assert(
     fc.property(recipe, (one) => {
       expect(read(writeFaultCommand(one, { boundMs: 90_000, confirm: 'n1 n2', secondReplica: 'touch' }))).toEqual(one);
     }),

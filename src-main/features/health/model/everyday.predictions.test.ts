@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { diagnoseConsumer } from '#features/diagnosis/model/consumer/causes.ts';
 import type { ClusterSnapshot } from './cluster-snapshot.ts';
@@ -35,8 +35,8 @@ test.each<[string, Partial<Everyday>]>([
   expect(findingsAbout([{ ...usual, ...more }], 4 * 60 * MINUTE)).toEqual([]);
 });
 
-test('fifty applications of one cluster give no finding in an hour', () => {
-  const all = fc.sample(application, { seed: 25, numRuns: 50 });
+test('fifty applications of one cluster give no finding in an hour', async () => {
+  const all = await fc.sample(application, { seed: 25, numRuns: 50 });
 
   expect(findingsAbout(all, 60 * MINUTE)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Jsz } from '#broker/cluster/monitor/model/jsz.ts';
 import { Varz } from '#broker/cluster/monitor/model/varz.ts';
@@ -77,9 +77,9 @@ function resultsOf(nodes: NodeSnapshot[]): Map<string, string> {
   return new Map(report.checks.map(({ code, result }) => [code, result]));
 }
 
-test('a check that finds something never passes because a report or a server is missing', () => {
+test('a check that finds something never passes because a report or a server is missing', async () => {
   const missing = fc.subarray(['varz', 'jsz', 'health', 'routes', 'slow', 'server']);
-  fc.assert(
+  await fc.assert(
     fc.property(troubles, missing, fc.constantFrom('s2', 's3'), (has, lost, where) => {
       const nodes = NAMES.map((name) => nodeOf(name, name === where ? has : []));
       const rest = nodes.flatMap((node) =>

@@ -1,7 +1,6 @@
 import { homedir } from 'node:os';
 import { setTimeout } from 'node:timers/promises';
 import type { Command } from 'commander';
-import { isJetlabError } from '#basics/errors/errors.ts';
 import type { Cli } from '#cli/cli.ts';
 import { facts } from '#cli/format/table.ts';
 import { LINE_VARIABLE, SCRIPTS, SET_UP, SHELLS, type Shell } from '../model/shell-scripts.ts';
@@ -55,8 +54,7 @@ async function namesInTime(cli: Cli, { values, args }: Cursor, kind: NameKind): 
   const target = cli.withOptions({ workspace, context: values.get('--context') });
   try {
     return await Promise.race([namesOf(target, kind, args[0] ?? null), setTimeout(NAMES_TIMEOUT_MS, [])]);
-  } catch (error) {
-    if (isJetlabError(error, 'node-too-old')) throw error;
+  } catch {
     return [];
   }
 }

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseAssetId, formatAsset } from './asset.ts';
 import { formatFigure, Folding, valuesOf, type Reported, type Values } from './figures.ts';
@@ -73,9 +73,9 @@ function read(kept: readonly Kept[], resolution: number, range: Span) {
   );
 }
 
-test('reads back what every look saw, with gaps where Jetlab did not look', () => {
+test('reads back what every look saw, with gaps where Jetlab did not look', async () => {
   const look = fc.oneof({ weight: 6, arbitrary: fc.nat(3) }, fc.constantFrom(null, undefined));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(look, { minLength: 1, maxLength: 60 }), fc.nat(20), (looks, skipped) => {
       const range = { from: skipped * 5_000, to: looks.length * 5_000 };
 
@@ -135,8 +135,8 @@ test.each([
   expect(rateBreaks(rates)).toEqual(expected);
 });
 
-test('a noisy rate around one level has no broken pattern', () => {
-  fc.assert(
+test('a noisy rate around one level has no broken pattern', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.integer({ min: 80, max: 150 }), { maxLength: 200 }), (rates) => {
       expect(rateBreaks(rates)).toEqual([]);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';

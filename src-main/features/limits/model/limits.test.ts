@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseLimits, writeLimits } from '#broker/cluster/limits/model/limit-text.ts';
 import { checkConsumerConfig } from '#features/config/model/consumer/index.ts';
@@ -7,7 +7,7 @@ import { findConflicts, summarizeConflicts } from './conflicts.ts';
 
 const MIB = 1024 ** 2;
 
-test('written limits are read back exactly', () => {
+test('written limits are read back exactly', async () => {
   const limits = fc.record(
     {
       max_bytes_required: fc.constant(true as const),
@@ -18,7 +18,7 @@ test('written limits are read back exactly', () => {
     },
     { requiredKeys: [] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(limits, (values) => {
       expect(parseLimits(writeLimits(values))).toEqual({ limits: values, problems: [] });
     }),

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager, type JetStreamApiError } from '@nats-io/jetstream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Access } from '#broker/cluster/access/model/access.ts';
 import { checkStreamLimits, type LimitedStream } from '#broker/cluster/limits/model/breaches.ts';
@@ -114,7 +114,10 @@ test('the checks refuse exactly the streams that a cluster refuses', async () =>
     max_consumers: fc.constantFrom(-1, -1, 2, 3),
   });
 
-  for (const [values, configs] of fc.sample(fc.tuple(limits, fc.array(config, { minLength: 5, maxLength: 5 })), 10)) {
+  for (const [values, configs] of await fc.sample(
+    fc.tuple(limits, fc.array(config, { minLength: 5, maxLength: 5 })),
+    10,
+  )) {
     await set(lab, values);
     const created: LimitedStream[] = [];
     for (const [at, fields] of configs.entries()) {

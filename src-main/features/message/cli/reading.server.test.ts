@@ -1,6 +1,6 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect, headers } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
@@ -34,11 +34,10 @@ test.each([true, false])('prints the chosen messages of a stream with gaps (allo
     { last: fc.constantFrom(0, 3, 700), from: seq, to: seq, subject: fc.constant('rare') },
     { requiredKeys: [] },
   );
-  for (const { last, from, to, subject } of [{}, ...fc.sample(choice, 7)] as (typeof choice extends fc.Arbitrary<
-    infer T
-  >
-    ? T
-    : never)[]) {
+  for (const { last, from, to, subject } of [
+    {},
+    ...(await fc.sample(choice, 7)),
+  ] as (typeof choice extends fc.Arbitrary<infer T> ? T : never)[]) {
     const options = Object.entries({ last, from, to, subject: subject && `${name}.${subject}` }).flatMap(
       ([option, value]) => (value === undefined ? [] : [`--${option}`, String(value)]),
     );

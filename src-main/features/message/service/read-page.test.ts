@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readPage } from './read-page.ts';
 import type { StoredMessage } from './stored-message.ts';
@@ -32,7 +32,7 @@ const bounds = (seqs: readonly number[]) => ({ first: seqs[0] ?? 0, last: seqs.a
 test('a page has every matching message of its range, in both directions, past deleted ones', async () => {
   const streams = fc.uniqueArray(fc.integer({ min: 1, max: 5_000 }), { minLength: 1, maxLength: 300 });
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       streams,
       fc.integer({ min: 1, max: 5_000 }),
       fc.constantFrom('newer' as const, 'older' as const),

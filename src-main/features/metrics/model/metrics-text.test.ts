@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { metricsText, type NodeReports } from './metrics-text.ts';
 
@@ -116,12 +116,12 @@ test('sums up the connections, and says nothing about who they are', () => {
   expect(text).not.toMatch(/secret-app|ann/);
 });
 
-test('every answer of a server gives lines that Prometheus can read', () => {
+test('every answer of a server gives lines that Prometheus can read', async () => {
   const report = fc.dictionary(
     fc.constantFrom('routes', 'connections', 'account_details', 'stream_detail', 'name', 'cluster', 'start', 'a "b"'),
     fc.jsonValue(),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(report, report, (one, two) => {
       const jsz = { account_details: [{ stream_detail: [one, { consumer_detail: [two] }] }] };
       for (const line of linesOf({ varz: one, jsz, connz: two, routez: { routes: [one] }, healthz: two })) {

@@ -72,7 +72,9 @@ async function playDesign(
 ): Promise<void> {
   const { host } = lab;
   const { forMs, stop, kill } = plan;
-  const print = (line: string): void => void (cli.out.isJson || cli.out.lines(line));
+  const print = (line: string): void => {
+    if (!cli.out.isJson) cli.out.lines(line);
+  };
   await requireUp(lab, kill);
   const over = new AbortController();
   let isInterrupted = false;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { TestCore } from '#core/testing/test-core.ts';
 import type { Knobs } from '../model/status.ts';
@@ -60,7 +60,7 @@ test.for(SEEDS)(
   'a subscriber and a reading of the streams agree with the balance of seed %i',
   { timeout: 300_000 },
   async (seed) => {
-    const [given] = fc.sample(situation, { seed, numRuns: 1, unbiased: true }) as [Situation];
+    const [given] = (await fc.sample(situation, { seed, numRuns: 1, plugins: [fc.unbiased()] })) as [Situation];
     // Never kill n1, because the `Witness`, which computes the expected balance, is connected to it.
     const kills = [null, 'n2', 'n3'][seed % 3] ?? null;
     const setAll = (names: string[], patch: Partial<Knobs>) => Promise.all(names.map((name) => play.set(name, patch)));

@@ -1,6 +1,6 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import type { NatsConnection } from '@nats-io/nats-core';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, expect, test } from 'vitest';
 import type { TestCore } from '#core/testing/test-core.ts';
 import { labWithClientLog, playWitnessed, SEEDS } from './testing/witnessed-play.ts';
@@ -25,11 +25,11 @@ const flow = fc.array(
   { minLength: 3, maxLength: 4 },
 );
 
-function stagesOf(seed: number) {
-  const [stages = []] = fc.sample(flow, { seed, numRuns: 1, unbiased: true });
+async function stagesOf(seed: number) {
+  const [stages = []] = await fc.sample(flow, { seed, numRuns: 1, plugins: [fc.unbiased()] });
   return stages.map((stage, at) => ({ ...stage, name: `stage${at + 1}`, from: stage.after % (at + 1), to: at + 1 }));
 }
-type Stages = ReturnType<typeof stagesOf>;
+type Stages = Awaited<ReturnType<typeof stagesOf>>;
 
 let lab: TestCore;
 beforeAll(async () => void (lab = await labWithClientLog()));
@@ -40,7 +40,7 @@ test.for(SEEDS)(
   'the streams agree with the balance of flow %i, and each output has its input',
   { timeout: 300_000 },
   async (seed) => {
-    const stages = stagesOf(seed);
+    const stages = await stagesOf(seed);
     const kills = [null, 'n2', 'n3'][seed % 3] ?? null;
     const named = (stops: string) => stages.filter((stage) => stage.stops === stops).map(({ name }) => name);
     const witnessed = await playWitnessed(lab, designOf(stages, 0));

@@ -259,7 +259,9 @@ export class PlayRun {
     const followed = new FollowedMessage(await this.#process.ask('sendOne', input), {
       read: readTrace,
       plan: () => this.#plan,
-      onChange: () => void (this.#isOver || this.#show(this.#figures)),
+      onChange: () => {
+        if (!this.#isOver) this.#show(this.#figures);
+      },
     });
     this.#followed?.end();
     this.#followed = followed;

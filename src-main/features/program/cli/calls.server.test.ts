@@ -83,7 +83,7 @@ test('follows and searches calls, and makes a role under which the program runs 
     await (await jetstream(nc).consumers.get('ORDERS')).next();
     const [state, files] = [await new Kvm(nc).open('state'), await new Objm(nc).open('files')];
     await state.put(id, 'paid');
-    await Promise.all([state.get(id), Array.fromAsync(await state.keys())]);
+    await Promise.all([state.get(id), state.keys().then((keys) => Array.fromAsync(keys))]);
     await files.putBlob({ name: 'invoice' }, new Uint8Array(9));
     await files.getBlob('invoice');
     return { nc, id };

@@ -6,7 +6,7 @@ import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { formatBytes } from '#basics/text/bytes.ts';
 import { formatCount } from '#basics/text/count.ts';
 import type { TraceStart } from '#broker/observe/trace/model/trace.ts';
-import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
+import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { waitFor, withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
@@ -125,7 +125,6 @@ async function tracesOf(host: Lab['host'], { traces, trace }: SaveOptions): Prom
 }
 
 async function open(cli: Cli, file: string, options: { to?: string; open: boolean }): Promise<void> {
-  requireNodeForLabs();
   const { out, install, site } = cli;
   const root = rootOf(site.workspace ?? workspaceDir(process.env));
   const to = options.to === undefined ? null : resolve(options.to);

@@ -1,12 +1,12 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { applyDelta, deltaOf } from './delta.ts';
 
 const overWire = (value: unknown): unknown => JSON.parse(JSON.stringify(value));
 
 describe('a change that was saved as JSON', () => {
-  test('turns any old value into any new value', () => {
-    fc.assert(
+  test('turns any old value into any new value', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), fc.jsonValue(), (a, b) => {
         const [before, after] = [overWire(a), overWire(b)];
         const delta = deltaOf(before, after);
@@ -17,9 +17,9 @@ describe('a change that was saved as JSON', () => {
     );
   });
 
-  test('turns a list into a similar one and does not modify the old list', () => {
+  test('turns a list into a similar one and does not modify the old list', async () => {
     const item = fc.record({ name: fc.constantFrom('a', 'b', 'c', 'd'), figure: fc.nat(5) });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(item), fc.array(item), fc.nat(8), (first, more, drop) => {
         const before = { list: first, same: 1 };
         const kept = overWire(before);

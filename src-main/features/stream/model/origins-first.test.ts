@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { originsFirst } from './origins-first.ts';
 
@@ -7,14 +7,14 @@ const streamOf = (name: string, origins: string[]) => ({
 });
 const namesOf = (streams: ReturnType<typeof streamOf>[]) => originsFirst(streams).map(({ config }) => config.name);
 
-test('each stream comes once, and after all streams that it sources', () => {
+test('each stream comes once, and after all streams that it sources', async () => {
   // A stream sources only streams with a lower number, so there is no circle.
   const shuffled = fc
     .array(fc.array(fc.nat(), { maxLength: 3 }), { minLength: 1 })
     .map((picks) => picks.map((own, at) => streamOf(`S${at}`, at === 0 ? [] : own.map((pick) => `S${pick % at}`))))
     .chain((streams) => fc.shuffledSubarray(streams, { minLength: streams.length }));
 
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled, (streams) => {
       const names = namesOf(streams);
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { FaultKind } from '#broker/cluster/fault/model/fault.ts';
 import { sampleEvent } from '#broker/cluster/lab/model/testing/samples.ts';
@@ -164,7 +164,7 @@ describe('a node', () => {
   });
 });
 
-test('no cause is later than its effect, and causes form no cycle, in any history', () => {
+test('no cause is later than its effect, and causes form no cycle, in any history', async () => {
   const kinds: EventKind[] = [
     'node.kill',
     'node.stop',
@@ -204,7 +204,7 @@ test('no cause is later than its effect, and causes form no cycle, in any histor
     }),
     { maxLength: 25 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(history, (drafts) => {
       const events = drafts.map(({ kind, at, lasts, node: target, from, group }) =>
         event(kind, at, {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { tempDatabase } from '#core/testing/temp-database.ts';
 import { TimelineStore, type NewEvent } from './timeline-store.ts';
@@ -58,10 +58,10 @@ test('returns the newest events of a time range, oldest first, and counts all', 
   expect(some.total).toBe(4);
 });
 
-test('finds the same events in a time range as a simple filter', () => {
+test('finds the same events in a time range as a simple filter', async () => {
   const time = fc.integer({ min: 0, max: 40 });
   const span = fc.tuple(time, fc.option(fc.integer({ min: 0, max: 20 })), fc.boolean());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(span, { maxLength: 25 }), time, time, (spans, a, b) => {
       using store = tempDatabase();
       const timeline = new TimelineStore(store.database);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { traceOf } from '#broker/observe/trace/model/summary.ts';
 import { traceLines } from '#broker/observe/trace/model/trace-text.ts';
@@ -52,7 +52,7 @@ const traces = fc.array(step, { minLength: 1, maxLength: 30 }).map((steps): Trac
 const forAll = (check: (trace: Trace) => void) => fc.assert(fc.property(traces, check), { seed: 1, numRuns: 200 });
 
 test('the figures are those of the spans that are no guess, and waiting is a part of the whole', () => {
-  forAll(({ spans, totalMs, waitingMs, readAt }) => {
+  return forAll(({ spans, totalMs, waitingMs, readAt }) => {
     const ends = spans.filter(({ isCounted }) => isCounted).map(({ endedAt }) => endedAt ?? readAt);
     expect(totalMs).toBe(Math.max(...ends) - spans[0]!.at);
     expect(waitingMs).toBeLessThanOrEqual(totalMs);
@@ -60,7 +60,7 @@ test('the figures are those of the spans that are no guess, and waiting is a par
 });
 
 test('the axis keeps the order of times, and folds only where nothing begins or ends', () => {
-  forAll((trace) => {
+  return forAll((trace) => {
     const { placeOf, folds, ticks } = axisOf(trace);
     const places = trace.spans
       .flatMap(({ at, endedAt }) => [at, endedAt ?? trace.readAt])
@@ -76,7 +76,7 @@ test('the axis keeps the order of times, and folds only where nothing begins or 
 });
 
 test('OTLP has each span once, and a parent only for a known tie', () => {
-  forAll((trace) => {
+  return forAll((trace) => {
     type Exported = { spanId: string; parentSpanId?: string; links?: object[]; startTimeUnixNano: string };
     const { resourceSpans } = JSON.parse(otlpOf([trace])) as {
       resourceSpans: { scopeSpans: [{ spans: Exported[] }] }[];
@@ -92,7 +92,7 @@ test('OTLP has each span once, and a parent only for a known tie', () => {
 });
 
 test('a subject stays text in the picture and in the terminal', () => {
-  forAll((trace) => {
+  return forAll((trace) => {
     expect(pictureOf(trace)).not.toMatch(/<b>|NaN|Infinity/);
     expect(traceLines(trace).join('')).not.toMatch(/\p{Cc}/u);
   });

@@ -7,7 +7,7 @@ import { DEFAULT_PATIENCE_MS } from '#broker/observe/verdict/model/evidence.ts';
 import { SITUATION_IDS, SITUATIONS, type Situation } from '#broker/observe/verdict/model/situations.ts';
 import { millis } from '#cli/arguments.ts';
 import { cancelAtEndOfInput } from '#cli/cancel-pipe.ts';
-import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
+import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, confirmFaults } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { PLAIN } from '#cli/format/style.ts';
@@ -172,7 +172,6 @@ async function inLab<T>(cli: Cli, mayStart: boolean, work: (lab: Lab, wasRunning
     throw error;
   });
   if (isRunning) return withOwnedWork(cli, (lab) => work(lab, true));
-  requireNodeForLabs();
   cli.out.remark('No lab is running. Jetlab starts one for this trial.');
   const sink = { write: () => undefined };
   const out = new Output({

@@ -1,5 +1,5 @@
 import { sep } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { numbered, safeFileName, safePath, safeSegment } from './file-name.ts';
 
@@ -23,8 +23,8 @@ test.each([
   expect(safeFileName(name)).toBe(file);
 });
 
-test('creates no path outside the export folder, whatever the name', () => {
-  fc.assert(
+test('creates no path outside the export folder, whatever the name', async () => {
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (name) => {
       const parts = safePath(name);
 

@@ -1,7 +1,7 @@
 import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, posix, sep, win32 } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { FolderGuard, isBelow } from './folder-guard.ts';
 
@@ -54,7 +54,7 @@ test('a folder behind a link has its files, and a link to nothing or to itself d
   expect(() => guard.require('dangling')).toThrow('leads out of the folder');
 });
 
-test('whatever the links are, an allowed file is really inside', () => {
+test('whatever the links are, an allowed file is really inside', async () => {
   const folder = join(dir, 'shop');
   const path = fc
     .array(fc.constantFrom('..', 'data', 'file', 'shop', 'shop-2', 'a', 'b'), { minLength: 1, maxLength: 3 })
@@ -65,7 +65,7 @@ test('whatever the links are, an allowed file is really inside', () => {
   );
   const seen = new Set<boolean>();
 
-  fc.assert(
+  await fc.assert(
     fc.property(target, target, (first, second) => {
       for (const [link, to] of Object.entries({ a: first, 'data/b': second })) {
         rmSync(join(folder, link), { force: true, recursive: true });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scanJson } from './scan-json.ts';
 
@@ -29,8 +29,8 @@ test('finds out whether a name or a value is typed at the cursor', () => {
   expect(cut('{ "a": 1, |}')).toMatchObject({ at: 'key' });
 });
 
-test('never throws, whatever the text, and stops at deep nesting', () => {
-  fc.assert(
+test('never throws, whatever the text, and stops at deep nesting', async () => {
+  await fc.assert(
     fc.property(fc.string(), fc.nat(60), (text, cursor) => {
       scanJson(text, cursor);
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { laidOutAs, MARKS, merge3, mergeValues } from './merge3.ts';
 
@@ -71,10 +71,10 @@ test('merges fields on neighbouring lines, and marks only the field that both ch
   expect(mergeValues(pretty('a', 1, 5), pretty('b', 1, 5), pretty('a', 2, 5)).text).toBe(pretty('b', 2, 5));
 });
 
-test('takes the other side if one side changed nothing', () => {
+test('takes the other side if one side changed nothing', async () => {
   const line = fc.constantFrom('a', 'b', 'c', '');
   const lines = fc.array(line, { minLength: 1, maxLength: 8 }).map((all) => all.join('\n'));
-  fc.assert(
+  await fc.assert(
     fc.property(lines, lines, (one, other) => {
       expect(merge3(one, other, one).text).toBe(other);
       expect(merge3(one, one, other).text).toBe(other);
@@ -82,9 +82,9 @@ test('takes the other side if one side changed nothing', () => {
   );
 });
 
-test('keeps the changes of both sides if they changed different lines', () => {
+test('keeps the changes of both sides if they changed different lines', async () => {
   const lines = fc.array(fc.nat(30).map(String), { minLength: 4, maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(lines, fc.nat(), fc.nat(), (all, i, j) => {
       const numbered = all.map((line, at) => `${at}: ${line}`);
       const a = i % numbered.length;

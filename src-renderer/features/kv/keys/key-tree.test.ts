@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { KeyTable } from './key-table.ts';
 import { KeyTree } from './key-tree.ts';
@@ -79,18 +79,18 @@ test('groups keys by another delimiter', () => {
   expect(names(tree)).toEqual(['a', 'b.c', 'd']);
 });
 
-test('has the same counts and keys as a simple tree after any changes', () => {
+test('has the same counts and keys as a simple tree after any changes', async () => {
   const token = fc.constantFrom('a', 'b', 'c', 'aa');
   const key = fc.array(token, { minLength: 1, maxLength: 4 }).map((tokens) => tokens.join('.'));
   const step = fc.record({ key, operation: fc.constantFrom('p', 'p', 'd') });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 60 }), (steps) => {
       const { table, tree } = treeOf([]);
       const state = new Map<string, string>();
       for (const { key: name, operation } of steps) {
         put(table, tree, name, operation);
         state.set(name, operation);
-        void tree.rows;
+        expect(new Set(tree.rows).size).toBe(tree.rows.length);
       }
       const live = [...state].filter(([, operation]) => operation === 'p').map(([name]) => name);
       expect(tree.root.live).toBe(live.length);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import type { MessageRow } from '#features/message/model/message.ts';
@@ -160,8 +160,8 @@ const sources = fc
 const orders = fc.constantFrom('newest' as const, 'oldest' as const);
 const HEIGHT = 300;
 
-test('draws the lines without gaps and overlaps at every scroll position', () => {
-  fc.assert(
+test('draws the lines without gaps and overlaps at every scroll position', async () => {
+  await fc.assert(
     fc.property(
       sources,
       orders,
@@ -189,8 +189,8 @@ test('draws the lines without gaps and overlaps at every scroll position', () =>
   );
 });
 
-test('shows the same lines after scrolling there and back', () => {
-  fc.assert(
+test('shows the same lines after scrolling there and back', async () => {
+  await fc.assert(
     fc.property(
       sources,
       orders,

@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { convertDraft, draftBytes, draftOfBytes, draftProblem, draftState } from './payload-draft.ts';
 
-test('any bytes survive being edited as hex and as base64', () => {
-  fc.assert(
+test('any bytes survive being edited as hex and as base64', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
       const draft = draftOfBytes(bytes);
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { readRaftMessage, writeVoteRequest, type RaftMessage } from './raft-message.ts';
 
@@ -67,8 +67,8 @@ function written(message: RaftMessage): Buffer {
   }
 }
 
-test('reads every message as the server writes it, also inside a larger buffer', () => {
-  fc.assert(
+test('reads every message as the server writes it, also inside a larger buffer', async () => {
+  await fc.assert(
     fc.property(anyMessage, fc.nat(9), (message, offset) => {
       const bytes = Buffer.concat([Buffer.alloc(offset, 255), written(message)]).subarray(offset);
 
@@ -78,8 +78,8 @@ test('reads every message as the server writes it, also inside a larger buffer',
   );
 });
 
-test('reads bytes of another layout as nothing', () => {
-  fc.assert(
+test('reads bytes of another layout as nothing', async () => {
+  await fc.assert(
     fc.property(
       fc.constantFrom(...Object.values(SUBJECT), '$NRG.P.S'),
       fc.uint8Array({ maxLength: 60 }),

@@ -41,9 +41,9 @@ export class CalloutService {
       this.#listen();
       lab.run.cluster.onLayout(() => this.#listen());
     });
-    lab.beforeReady(
-      async () => void (await waitUntil(() => this.#watch?.isListening ?? true, { timeoutMs: 2_000, everyMs: 20 })),
-    );
+    lab.beforeReady(async () => {
+      await waitUntil(() => this.#watch?.isListening ?? true, { timeoutMs: 2_000, everyMs: 20 });
+    });
     this.served = serve(calloutPart, {
       'access.callout': () => this.#help(),
       'access.refusals': () => this.#refusals,

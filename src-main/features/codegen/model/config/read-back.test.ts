@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { caseCount } from '#broker/testing/case-count.ts';
@@ -186,7 +186,7 @@ const consumer_ = ({ name: _name, sample_freq, ...config }: ConsumerConfig): obj
   priority_timeout: config.priority_policy === 'pinned_client' ? config.priority_timeout || 120e9 : 0,
 });
 
-test('Jetlab reads back the NACK manifests that it writes', () => {
+test('Jetlab reads back the NACK manifests that it writes', async () => {
   const read = (text: string, kind: 'stream' | 'consumer'): ReadBack => ({
     config: readNack(parse(text))?.config ?? {},
     unset: fromNack(parse(text), text, kind).unset,
@@ -196,22 +196,22 @@ test('Jetlab reads back the NACK manifests that it writes', () => {
     expectSame(config, read(consumerCode('JOBS', config, 'nack').text, 'consumer'), consumer_);
   STREAMS.forEach(stream);
   CONSUMERS.forEach(consumer);
-  fc.assert(fc.property(streams, stream), { seed: 7, numRuns: caseCount(100) });
-  fc.assert(fc.property(consumers, consumer), { seed: 7, numRuns: caseCount(100) });
+  await fc.assert(fc.property(streams, stream), { seed: 7, numRuns: caseCount(100) });
+  await fc.assert(fc.property(consumers, consumer), { seed: 7, numRuns: caseCount(100) });
 });
 
 describe.each(TARGETS)('generated %s text, parsed as its target parses it', (language, read) => {
-  test('gives back the same stream configuration, with any options', () => {
+  test('gives back the same stream configuration, with any options', async () => {
     const same = (config: StreamConfig): void =>
       expectSame(config, read(streamCode(config, language).text, 'stream'), stream_);
     STREAMS.forEach(same);
-    fc.assert(fc.property(streams, same), { seed: 7, numRuns: caseCount(200) });
+    await fc.assert(fc.property(streams, same), { seed: 7, numRuns: caseCount(200) });
   });
 
-  test('gives back the same consumer configuration, with any options', () => {
+  test('gives back the same consumer configuration, with any options', async () => {
     const same = (config: ConsumerConfig): void =>
       expectSame(config, read(consumerCode('JOBS', config, language).text, 'consumer'), consumer_);
     CONSUMERS.forEach(same);
-    fc.assert(fc.property(consumers, same), { seed: 7, numRuns: caseCount(200) });
+    await fc.assert(fc.property(consumers, same), { seed: 7, numRuns: caseCount(200) });
   });
 });

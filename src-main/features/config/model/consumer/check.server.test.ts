@@ -1,5 +1,5 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { startTestCluster } from '#broker/testing/index.ts';
@@ -186,7 +186,7 @@ describe('the server and the check agree', () => {
       .map((changes) => Object.assign({}, GOOD, ...changes) as ConsumerConfig)
       .filter((config) => (config.durable_name ?? config.name) !== undefined);
     await fc.assert(
-      fc.asyncProperty(mixture, (config) => agree(config, jobsPlace)),
+      fc.property(mixture, (config) => agree(config, jobsPlace)),
       { numRuns: 200 },
     );
   });

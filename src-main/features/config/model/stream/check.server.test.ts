@@ -1,5 +1,5 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { startTestCluster } from '#broker/testing/index.ts';
@@ -281,7 +281,7 @@ describe('three servers', () => {
         { minLength: 2, maxLength: 5 },
       )
       .map((changes) => Object.assign({}, GOOD, ...changes) as StreamConfig);
-    await fc.assert(fc.asyncProperty(mixture, agree), { numRuns: 250 });
+    await fc.assert(fc.property(mixture, agree), { numRuns: 250 });
   });
 });
 

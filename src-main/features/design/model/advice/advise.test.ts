@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import { parseDuration } from '#basics/text/duration.ts';
@@ -252,7 +252,7 @@ test('keeps a stream that no subject needs, and what reads it', () => {
   expect(next.consumers).toEqual(design.consumers);
 });
 
-test('for any design, each proposal stores what must be stored, once, and is done when it was accepted', () => {
+test('for any design, each proposal stores what must be stored, once, and is done when it was accepted', async () => {
   const token = fc.constantFrom('orders', 'stock', 'eu', '{id}', '{sku}', 'created', 'paid', 'moved');
   const planned = fc.record(
     {
@@ -265,7 +265,7 @@ test('for any design, each proposal stores what must be stored, once, and is don
     },
     { requiredKeys: ['subject', 'durability'] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uniqueArray(planned, { maxLength: 14, selector: (one) => one.subject }), (subjects) => {
       const design: Design = { ...emptyDesign('x'), subjects };
       for (const proposal of adviseDesign(design).proposals) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { emptyDesign, type Design } from '../document.ts';
@@ -127,13 +127,13 @@ const anyChange = (design: Design): fc.Arbitrary<Change> => {
 };
 
 describe('undo', () => {
-  test('undoing any series of changes restores the original design', () => {
-    fc.assert(
-      fc.property(fc.infiniteStream(fc.nat()), (seeds) => {
+  test('undoing any series of changes restores the original design', async () => {
+    await fc.assert(
+      fc.property(fc.iterator(fc.nat()), async (seeds) => {
         let design = shop;
         const back: Change[] = [];
         for (let i = 0; i < 8; i += 1) {
-          const [change] = fc.sample(anyChange(design), { numRuns: 1, seed: seeds.next().value as number });
+          const [change] = await fc.sample(anyChange(design), { numRuns: 1, seed: seeds.next().value as number });
           const done = applyChange(design, change as Change);
           design = done.design;
           back.push(done.inverse);
@@ -146,10 +146,10 @@ describe('undo', () => {
     );
   });
 
-  test('the change between two designs turns the first into the second', () => {
-    fc.assert(
-      fc.property(fc.nat(), (seed) => {
-        const [change] = fc.sample(anyChange(shop), { numRuns: 1, seed });
+  test('the change between two designs turns the first into the second', async () => {
+    await fc.assert(
+      fc.property(fc.nat(), async (seed) => {
+        const [change] = await fc.sample(anyChange(shop), { numRuns: 1, seed });
         const target = applyChange(shop, change as Change).design;
 
         const { design, inverse } = applyChange(shop, changeBetween(shop, target, 'Edit the text'));

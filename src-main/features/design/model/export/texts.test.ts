@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { importDesign } from '#features/import/model/index.ts';
 import { emptyDesign, type Design } from '../document.ts';
@@ -36,9 +36,9 @@ const PIECES = [
   'ü😀',
   'word',
 ];
-const TEXTS = fc
-  .sample(fc.array(fc.constantFrom(...PIECES), { maxLength: 5 }), { seed: 11, numRuns: 150 })
-  .map((pieces) => `a${pieces.join('')}z`.replaceAll(/ +/g, ' '));
+const TEXTS = (await fc.sample(fc.array(fc.constantFrom(...PIECES), { maxLength: 5 }), { seed: 11, numRuns: 150 })).map(
+  (pieces) => `a${pieces.join('')}z`.replaceAll(/ +/g, ' '),
+);
 /**
  * A design that uses each text twice: as the purpose of a subject, and as an enum value, which becomes a string literal
  * in generated code.

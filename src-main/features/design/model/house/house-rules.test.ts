@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import { emptyDesign, type Design } from '../document.ts';
@@ -146,7 +146,7 @@ test('all rules are applied at once, with the placeholders', () => {
   expect(lintDesign(next, rules).filter((violation) => violation.rule.startsWith('house'))).toEqual([]);
 });
 
-test('after a rename, each pattern still matches the subjects that it matched', () => {
+test('after a rename, each pattern still matches the subjects that it matched', async () => {
   const token = fc.constantFrom('a', 'b', 'c', '{x}', '{y}');
   const subjects = fc.uniqueArray(
     fc.array(token, { minLength: 1, maxLength: 3 }).map((tokens) => ['r', ...tokens].join('.')),
@@ -155,7 +155,7 @@ test('after a rename, each pattern still matches the subjects that it matched', 
   const pattern = fc
     .tuple(fc.array(fc.constantFrom('a', 'b', 'c', '*'), { maxLength: 3 }), fc.boolean())
     .map(([tokens, tail]) => ['r', ...tokens, ...(tail || tokens.length === 0 ? ['>'] : [])].join('.'));
-  fc.assert(
+  await fc.assert(
     fc.property(subjects, pattern, fc.constantFrom('word', 'insert'), (names, filter, how) => {
       const renames = new Map(
         names

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import { emptyDesign, type Design } from '../document.ts';
@@ -532,7 +532,7 @@ test('the fix that narrows a stream keeps its other subjects', () => {
   ]);
 });
 
-test('a lint session has the same violations as a new lint, after any edits', () => {
+test('a lint session has the same violations as a new lint, after any edits', async () => {
   const token = fc.constantFrom('orders', 'Order', 'events', '{region}', '{id}', 'created', 'made', '$SYS', '>', 'b*');
   const text = fc.array(token, { minLength: 1, maxLength: 4 }).map((tokens) => tokens.join('.'));
   const durability = fc.constantFrom('loss-critical' as const, 'loss-tolerant' as const);
@@ -560,7 +560,7 @@ test('a lint session has the same violations as a new lint, after any edits', ()
     ),
     fc.constant((design: Design) => updateItem(design, 'placeholders', 0, { type: 'enum', values: ['created'] })),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 12 }), (edits) => {
       const session = new LintSession();
       let design = emptyDesign('x');

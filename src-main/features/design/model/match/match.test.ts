@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nearMiss } from '#basics/subject/near-miss.ts';
 import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
@@ -27,8 +27,8 @@ const literals = Array.from({ length: 5 }, (_, i) => i + 1).flatMap((length) =>
 const naive = (p: string): string[] => literals.filter((literal) => subjectMatches(literal, p));
 
 describe('subjects as sets', () => {
-  test('the intersection of two patterns matches exactly the subjects that both match', () => {
-    fc.assert(
+  test('the intersection of two patterns matches exactly the subjects that both match', async () => {
+    await fc.assert(
       fc.property(pattern, pattern, (a, b) => {
         const both = subjectIntersection(a, b);
 
@@ -40,8 +40,8 @@ describe('subjects as sets', () => {
     );
   });
 
-  test('the index finds the same patterns as a comparison of each, also after removals', () => {
-    fc.assert(
+  test('the index finds the same patterns as a comparison of each, also after removals', async () => {
+    await fc.assert(
       fc.property(
         fc.array(pattern, { maxLength: 12 }),
         fc.array(fc.nat(), { maxLength: 4 }),
@@ -95,8 +95,8 @@ describe('coverage', () => {
     expect(extentOf(subject, patterns, regions)).toBe(extent);
   });
 
-  test('gives the same answer for many streams as for each stream alone', () => {
-    fc.assert(
+  test('gives the same answer for many streams as for each stream alone', async () => {
+    await fc.assert(
       fc.property(
         fc.array(fc.array(pattern, { minLength: 1, maxLength: 3 }), { maxLength: 6 }),
         pattern,

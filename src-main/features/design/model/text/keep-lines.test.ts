@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import type { Design } from '../document.ts';
@@ -149,7 +149,7 @@ test('keeps the usual form of a text that Jetlab wrote', () => {
   expect(printChanged({ ...read(text), design: source.design }, design)).toBe(printDesign(design));
 });
 
-test('writes a text that means the design after any edits', () => {
+test('writes a text that means the design after any edits', async () => {
   const edit = fc.oneof(
     fc
       .constantFrom('a.b', 'orders.{id}.paid', 'x: y', '"q"', '{z}.#')
@@ -167,7 +167,7 @@ test('writes a text that means the design after any edits', () => {
     fc.constantFrom('shop: 2', 'other').map((name) => () => setField('name', name)),
     fc.constant(() => setField('description', 'two\nlines')),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(edit, { maxLength: 5 }), (edits) => {
       let { design } = source;
       for (const edit of edits) design = applyChange(design, edit(design)).design;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { emptyDesign, type Design } from '../document.ts';
@@ -84,8 +84,8 @@ const design: fc.Arbitrary<Design> = fc
   .map((given) => ({ ...emptyDesign(given.name), ...given }) as Design);
 
 describe('text of a design', () => {
-  test('reads back exactly what it writes, with any names and values', () => {
-    fc.assert(
+  test('reads back exactly what it writes, with any names and values', async () => {
+    await fc.assert(
       fc.property(design, (before) => {
         const text = printDesign(before);
 
@@ -98,8 +98,8 @@ describe('text of a design', () => {
     );
   });
 
-  test('both YAML libraries read a written design in the same way', () => {
-    fc.assert(
+  test('both YAML libraries read a written design in the same way', async () => {
+    await fc.assert(
       fc.property(design, (before) => {
         const text = printDesign(before);
 
@@ -110,8 +110,8 @@ describe('text of a design', () => {
     );
   });
 
-  test('reads back the JSON that it writes', () => {
-    fc.assert(
+  test('reads back the JSON that it writes', async () => {
+    await fc.assert(
       fc.property(design, (before) => {
         expect(parseDesign(printDesignJson(before)).design).toEqual(before);
       }),
@@ -245,8 +245,8 @@ subjects:
     expect(problems[0]).toMatchObject({ kind: 'text', severity: 'error' });
   });
 
-  test('gives a design or a problem for any text', () => {
-    fc.assert(
+  test('gives a design or a problem for any text', async () => {
+    await fc.assert(
       fc.property(
         fc.oneof(fc.string({ unit: 'binary' }), fc.stringMatching(/^[\s\-:[\]{}#&*!|>'"%@,a1\n]{0,40}$/)),
         (text) => {

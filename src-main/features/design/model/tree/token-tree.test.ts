@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { tokenTreeOf } from './token-tree.ts';
 
@@ -8,8 +8,8 @@ const subjects = fc
   .array(fc.array(token, { minLength: 1, maxLength: 4 }), { maxLength: 60 })
   .map((lists) => lists.map((tokens) => ({ subject: tokens.join('.') })).filter(({ subject }) => subject !== ''));
 
-test('has exactly one node for each prefix of the subjects, in any order of subjects', () => {
-  fc.assert(
+test('has exactly one node for each prefix of the subjects, in any order of subjects', async () => {
+  await fc.assert(
     fc.property(subjects, (list) => {
       const tree = tokenTreeOf(list);
 

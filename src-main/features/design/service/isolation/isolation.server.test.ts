@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type PlannedRole } from '#broker/cluster/access/model/roles.ts';
 import { testServerProgram } from '#broker/testing/index.ts';
@@ -116,7 +116,7 @@ test('the plan and a real server agree on who reads and writes what, and on who 
     stream: fc.constantFrom('a.>', 'b.*', 'a.b'),
     service: fc.constantFrom('b', 'a.a', 'b.b.a'),
   });
-  for (const { roles, mapping, stream, service } of fc.sample(own, { numRuns: 8, seed: 18 })) {
+  for (const { roles, mapping, stream, service } of await fc.sample(own, { numRuns: 8, seed: 18 })) {
     const design: Design = {
       ...emptyDesign('x'),
       accounts: [
@@ -146,7 +146,11 @@ test('the plan and a real server agree on who reads and writes what, and on who 
       const who = await server.connect(name);
       const seen = new Set<string>();
       for (const pattern of patterns)
-        who.subscribe(pattern, { callback: (error, message) => void (error ?? seen.add(message.string())) });
+        who.subscribe(pattern, {
+          callback: (error, message) => {
+            if (!error) seen.add(message.string());
+          },
+        });
       await who.flush();
       for (const subject of literals) x.publish(subject, subject);
       for (const connection of [x, who, who]) await connection.flush();

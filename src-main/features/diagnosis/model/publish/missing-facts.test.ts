@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { PublishCase } from './case.ts';
@@ -54,10 +54,10 @@ const complete = fc
 
 const nulls = (names: readonly string[]) => Object.fromEntries(names.map((name) => [name, null]));
 
-test('without a fact, nothing that was found is ruled out, and nothing that was refused is promised', () => {
+test('without a fact, nothing that was found is ruled out, and nothing that was refused is promised', async () => {
   const ofCase = fc.subarray(['mapped', 'maxPayload', 'receivers', 'denied', 'account']);
   const ofStream = fc.subarray(['store', 'onSubject', 'isWanted']);
-  fc.assert(
+  await fc.assert(
     fc.property(complete, ofCase, ofStream, (all, outer, inner) => {
       const full = diagnosePublish(all);
       const part = diagnosePublish(

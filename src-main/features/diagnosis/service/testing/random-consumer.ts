@@ -1,5 +1,5 @@
 import type { ConsumerConfig, StreamConfig } from '@nats-io/jetstream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * The headers that a test message can have: a TTL that expires before the diagnosis, a TTL that outlasts it, a rollup,
@@ -306,9 +306,9 @@ function defined<T extends object>(value: T): T {
 }
 
 /** Generates a random stream and consumer to diagnose. The same seed gives the same ones. */
-export function randomConsumer(seed: number): RandomConsumer {
+export async function randomConsumer(seed: number): Promise<RandomConsumer> {
   // Scramble the seed, because neighbouring seeds give similar first values.
-  const [consumer] = fc.sample(Any, { seed: Math.imul(seed, 0x9e3779b1), numRuns: 1, unbiased: true });
+  const [consumer] = await fc.sample(Any, { seed: Math.imul(seed, 0x9e3779b1), numRuns: 1, plugins: [fc.unbiased()] });
   if (consumer === undefined) throw new Error('no situation');
   return consumer;
 }

@@ -1,6 +1,6 @@
 import { JetStreamApiError, type ConsumerConfig, type JetStreamManager, type StreamConfig } from '@nats-io/jetstream';
 import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { readAckSubject } from '#basics/nats/ack-subject.ts';
 
 const TIMEOUT = { timeout: 20_000 };
@@ -46,8 +46,8 @@ const History = fc.record({
 export type History = typeof History extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** A stream and a consumer that are edited and purged while a client holds messages and answers them out of order. */
-export function randomHistory(seed: number): History {
-  return fc.sample(History, { seed, numRuns: 1, unbiased: true })[0] as History;
+export async function randomHistory(seed: number): Promise<History> {
+  return (await fc.sample(History, { seed, numRuns: 1, plugins: [fc.unbiased()] }))[0] as History;
 }
 
 export const hasFilterEdit = ({ steps }: History): boolean => steps.some(({ does }) => does === 'filter');

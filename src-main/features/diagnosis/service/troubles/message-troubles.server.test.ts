@@ -75,7 +75,11 @@ test('a purge of messages in flight, which no advisory reports, is not checked',
 
 test('the acks show repetitions that a filter and a limit hide in the counters', async () => {
   const worker = await make('HIDDEN', { max_msgs: 5 }, { filter_subject: 'HIDDEN.b', ack_wait: 1e8 }, 1_000);
-  await worker.consume({ callback: (message) => void (message.redelivered && message.ack()) });
+  await worker.consume({
+    callback: (message) => {
+      if (message.redelivered) message.ack();
+    },
+  });
   const publisher = setInterval(() => {
     for (const token of 'baa') lab.connection.publish(`HIDDEN.${token}`);
   }, 300);

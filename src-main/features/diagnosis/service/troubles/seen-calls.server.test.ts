@@ -75,7 +75,11 @@ test('a fast handler behind a large pull is told to take fewer, and gets no long
 test('a message that a handler leaves without an answer is named', async () => {
   const own = await make('SKIPPED', {}, { ack_wait: nanos(200) }, 5);
   const consumer = await (await program('parser')).js.consumers.get('SKIPPED', 'w');
-  await consumer.consume({ callback: (message) => void (message.seq === 2 || message.ack()) });
+  await consumer.consume({
+    callback: (message) => {
+      if (message.seq !== 2) message.ack();
+    },
+  });
   await until('it came again and again', async () => (await own.info()).delivered.consumer_seq > 10);
 
   const { cause, action } = await answer('SKIPPED');

@@ -95,7 +95,11 @@ test('the answer about a stream counts the messages that a consumer with max_del
   // `ack_wait` is long enough for the third message to be acked in time on a busy machine.
   const consumer = await make('ONCE', {}, { max_deliver: 1, ack_wait: nanos(3_000) }, 2);
   const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.ONCE.w');
-  const worker = await consumer.consume({ callback: (message) => void (message.seq > 2 && message.ack()) });
+  const worker = await consumer.consume({
+    callback: (message) => {
+      if (message.seq > 2) message.ack();
+    },
+  });
   await until('two are given up', () => advisories.getReceived() === 2);
   await lab.js.publish('ONCE.a', 'x');
   await until('the third is acked', async () => (await consumer.info()).ack_floor.stream_seq === 3);

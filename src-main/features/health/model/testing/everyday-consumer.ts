@@ -44,7 +44,7 @@ export interface Moment {
 export function* figuresOf(options: Everyday, seconds: number): Generator<Moment> {
   /** How many messages came in each second. */
   const came: number[] = [0];
-  let [stored, pending, deliveries, acked, last, lastAck] = [0, 0, 0, 0, 0, 0];
+  let [stored, pending, deliveries, last, lastAck] = [0, 0, 0, 0, 0];
   let clients: Held[][] = [];
   let orphans: Held[] = [];
   const iso = (at: number): string | null => (at === 0 ? null : new Date(at * 1_000).toISOString());
@@ -86,7 +86,6 @@ export function* figuresOf(options: Everyday, seconds: number): Generator<Moment
       clients = clients.map((held) => {
         const open = held.filter((held) => held.done > now);
         if (open.length < held.length) lastAck = now;
-        acked += held.length - open.length;
         // The client sends in-progress acks. They postpone the redelivery, but change no counter.
         if (Math.floor(now) % 10 === 0) for (const held of open) held.due = now + options.ackWait;
         return open;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { caseCount } from '#broker/testing/case-count.ts';
@@ -45,8 +45,8 @@ const table = fc.record({
   extras: fc.subarray(['title', 'group', 'total', 'blank']),
 });
 
-test('every cell of a table is in the design, or its column or line is named', () => {
-  fc.assert(
+test('every cell of a table is in the design, or its column or line is named', async () => {
+  await fc.assert(
     fc.property(table, ({ columns, subject, at, rows, separator, lineEnd, extras }) => {
       const place = Math.min(at, columns.length);
       const line = (first: string, others: readonly string[]): string[] => [
@@ -142,7 +142,7 @@ const SHELLS = [
   (words: string[]) => `kind: ConfigMap\ndata:\n  a.sh: |\n    ${words.join(' \\\n      ')}\n`,
 ];
 
-test('every option of a command is in the stream, in any order and any file, or is named', () => {
+test('every option of a command is in the stream, in any order and any file, or is named', async () => {
   const command = fc.record({
     options: fc.shuffledSubarray(OPTIONS),
     global: fc.constantFrom('', '-s nats://here:4222', '--context=prod', '--user a --password "b c"'),
@@ -150,7 +150,7 @@ test('every option of a command is in the stream, in any order and any file, or 
     at: fc.nat(9),
     unknown: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(command, ({ options, global, shell, at, unknown }) => {
       const written = [...options.map(([option]) => option), '--subjects "a.>"', ...(unknown ? ['--colour=red'] : [])];
       written.splice(Math.min(at, written.length), 0, 'ORDERS');
@@ -174,11 +174,11 @@ const SETTINGS: [names: string[], written: unknown, field: string, value: unknow
   [['colour', 'x-owner'], 'value99', '', null],
 ];
 
-test('every field of the streams of a project is in the design, or is named', () => {
+test('every field of the streams of a project is in the design, or is named', async () => {
   const settings = fc
     .shuffledSubarray(SETTINGS)
     .chain((some) => fc.tuple(...some.map((item) => fc.constantFrom(...item[0]).map((name) => ({ name, one: item })))));
-  fc.assert(
+  await fc.assert(
     fc.property(settings, fc.boolean(), fc.boolean(), (some, isByName, isJson) => {
       const config = { subjects: ['a.>'], ...Object.fromEntries(some.map(({ name, one }) => [name, one[1]])) };
       const streams = isByName ? { ORDERS: config } : [{ name: 'ORDERS', ...config }];
@@ -194,9 +194,9 @@ test('every field of the streams of a project is in the design, or is named', ()
   );
 });
 
-test('every other field of an AsyncAPI document, a resource or a configuration is named by its path', () => {
+test('every other field of an AsyncAPI document, a resource or a configuration is named by its path', async () => {
   const word = fc.stringMatching(/^[a-z]{3,8}$/).map((text) => `x${text}`);
-  fc.assert(
+  await fc.assert(
     fc.property(word, fc.nat(3), (name, at) => {
       const asyncapi = {
         asyncapi: '3.0.0',

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EXPORTS } from '#features/design/model/export/index.ts';
 import { gapsOf, read } from '../testing/read-import.ts';
@@ -29,7 +29,7 @@ function hasLimit(text: string): boolean {
   return /"(?:max_\w+|keep)"/.test(JSON.stringify([streams, subjects]));
 }
 
-test('a limit that can be read in two ways is left out and named', () => {
+test('a limit that can be read in two ways is left out and named', async () => {
   const doubtful = fc.oneof(
     limit('Max Msgs', separated('.'), '', ofProject),
     limit('Max Msgs', separated('.', ','), 'k', ofProject),
@@ -40,7 +40,7 @@ test('a limit that can be read in two ways is left out and named', () => {
     limit('Max Age', whole, 'm', ofSubjects),
     limit('Retention', whole, ' m', ofSubjects),
   );
-  for (const { title, value, form } of fc.sample(doubtful, OPTIONS)) {
+  for (const { title, value, form } of await fc.sample(doubtful, OPTIONS)) {
     const text = form(title, value);
 
     expect(hasLimit(text), text).toBe(false);
@@ -48,7 +48,7 @@ test('a limit that can be read in two ways is left out and named', () => {
   }
 });
 
-test('a limit that has one reading is taken', () => {
+test('a limit that has one reading is taken', async () => {
   const sure = fc.oneof(
     limit('Max Msgs', separated(',', ' '), '', ofProject),
     limit('Max Msgs', separated('.'), '.000', ofProject),
@@ -57,7 +57,7 @@ test('a limit that has one reading is taken', () => {
     limit('Max Age', whole, 'h', ofProject, ofSubjects),
     limit('Max Age', whole, ' min', ofSubjects),
   );
-  for (const { title, value, form } of fc.sample(sure, OPTIONS))
+  for (const { title, value, form } of await fc.sample(sure, OPTIONS))
     expect(hasLimit(form(title, value)), form(title, value)).toBe(true);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gapsOf, read } from '../testing/read-import.ts';
 
@@ -21,8 +21,8 @@ const DOUBTFUL = [
   'a%20b%20c',
 ];
 
-test.each(Object.entries(FILES))('a name in a file (%s) keeps its tokens, or its line is named', (_, fileOf) => {
-  fc.assert(
+test.each(Object.entries(FILES))('a name in a file (%s) keeps its tokens, or its line is named', async (_, fileOf) => {
+  await fc.assert(
     fc.property(fc.array(fc.constantFrom(...PLAIN, ...DOUBTFUL), { maxLength: 2 }), (inner) => {
       const tokens = ['shop', ...inner, 'state'];
       const file = fileOf(tokens.join('/'));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { FilteredView } from './filtered-view.ts';
 import { MessageRing, type Arrival } from './message-ring.ts';
@@ -20,9 +20,9 @@ function arrival(n: number, payload: string, subject = 'a'): Arrival {
 
 const words = (ring: MessageRing, ordinal: number) => new TextDecoder().decode(ring.at(ordinal)?.payload);
 
-test('keeps the newest messages within both limits, and counts the dropped ones', () => {
+test('keeps the newest messages within both limits, and counts the dropped ones', async () => {
   const sizes = fc.array(fc.nat(400), { maxLength: 300 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       sizes,
       fc.integer({ min: 1, max: 40 }),

@@ -1,7 +1,7 @@
 import { deflateSync, gzipSync, zstdCompressSync } from 'node:zlib';
 import { encode as encodeMsgpack } from '@msgpack/msgpack';
 import { encode as encodeCbor } from 'cborg';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs';
 import { compress } from 'snappyjs';
 import { expect, test } from 'vitest';
@@ -52,7 +52,7 @@ test('shows invalid JSON as text, with the place of the error', async () => {
 test('decodes every JSON value from MessagePack and CBOR', async () => {
   const value = fc.jsonValue({ noUnicodeString: false, maxDepth: 4 });
   await fc.assert(
-    fc.asyncProperty(value, async (value) => {
+    fc.property(value, async (value) => {
       const plainValue: unknown = JSON.parse(JSON.stringify(value));
       const packed = await decode(encodeMsgpack(plainValue), { form: 'msgpack' });
       const concise = await decode(encodeCbor(plainValue), { form: 'cbor' });
@@ -94,7 +94,7 @@ test('writes CBOR in the diagnostic notation of RFC 8949', async () => {
 
 test('never throws, whatever the bytes', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.uint8Array({ maxLength: 200 }), async (bytes) => {
+    fc.property(fc.uint8Array({ maxLength: 200 }), async (bytes) => {
       for (const form of ['auto', 'json', 'msgpack', 'cbor', 'protobuf', 'text', 'hex', 'base64'] as const) {
         await decode(bytes, { form });
       }
@@ -142,7 +142,7 @@ test('does not mistake a raw snappy block of 255 bytes for framed snappy', async
 
 test('unpacks every text that snappy packed', async () => {
   await fc.assert(
-    fc.asyncProperty(fc.string({ maxLength: 400 }), fc.nat(50), async (text, times) => {
+    fc.property(fc.string({ maxLength: 400 }), fc.nat(50), async (text, times) => {
       const whole = text.repeat(times + 1);
       const decoded = await decode(compress(Buffer.from(whole)), { packing: 'snappy', form: 'text' });
       expect(decoded.text).toBe(Buffer.from(whole).toString());

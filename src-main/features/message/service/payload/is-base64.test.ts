@@ -1,9 +1,9 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isBase64 } from './is-base64.ts';
 
-test('any bytes are Base64 in both alphabets', () => {
-  fc.assert(
+test('any bytes are Base64 in both alphabets', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array(), fc.constantFrom('base64', 'base64url'), (bytes, alphabet) => {
       expect(isBase64(Buffer.from(bytes).toString(alphabet))).toBe(true);
     }),

@@ -4,7 +4,7 @@ import { jetstream, jetstreamManager, type JetStreamManager } from '@nats-io/jet
 import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
 import type { NatsConnection } from '@nats-io/transport-node';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { subjectMatches } from '#basics/subject/subject.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
@@ -163,7 +163,7 @@ export class CopiedStreams implements AsyncDisposable {
   /** Makes random reads, and returns those whose result differs from the leader's messages, with both results. */
   async differences(reads: number): Promise<unknown[]> {
     const different: unknown[] = [];
-    const left = fc.sample(anyRead, { numRuns: reads, seed: this.#seed++ });
+    const left = await fc.sample(anyRead, { numRuns: reads, seed: this.#seed++ });
     const lane = async () => {
       for (let read = left.pop(); read !== undefined; read = left.pop()) {
         const [is, should] = await this.#compare(read).catch((error: unknown) => [String(error), 'an answer']);

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CSV_BOM } from '#basics/text/csv.ts';
 import { CSV_HEAD, readLine, writeCsv, writeLine } from './message-line.ts';
@@ -13,8 +13,8 @@ const message = (data: Uint8Array, headers: [string, string][] = []) => ({
 });
 const bytes = (text: string) => new TextEncoder().encode(text);
 
-test('writes any bytes to a line and reads them back unchanged', () => {
-  fc.assert(
+test('writes any bytes to a line and reads them back unchanged', async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (data) => {
       const line = writeLine(message(data));
       const read = readLine(line);
@@ -25,10 +25,10 @@ test('writes any bytes to a line and reads them back unchanged', () => {
   );
 });
 
-test('writes any text and headers to a line and reads them back in the same order', () => {
+test('writes any text and headers to a line and reads them back in the same order', async () => {
   const value = fc.string({ unit: 'binary', maxLength: 8 }).filter((text) => !/[\r\n]/.test(text));
   const name = fc.constantFrom('X-A', 'x-a', 'Nats-Msg-Id', '__proto__', 'constructor');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: 'binary' }), fc.array(fc.tuple(name, value), { maxLength: 4 }), (text, headers) => {
       const data = bytes(text);
       expect(readLine(writeLine(message(data, headers)))).toEqual({ subject: 'a.b', headers, data, others: [] });
@@ -95,11 +95,11 @@ test('CSV tells bytes from a text that looks like their base64, and quotes a sem
 
 test.skipIf(spawnSync('python3', ['--version']).status !== 0)(
   'the CSV reader of Python gets each payload, and no formula',
-  () => {
+  async () => {
     const piece = fc.constantFrom('=1+1', '-', '@', ',', ';', '"', "'", ' ', '\t', '\n', '\r', 'ü😀');
-    const texts = fc
-      .sample(fc.array(piece, { maxLength: 5 }), { seed: 11, numRuns: 500 })
-      .map((pieces) => pieces.join(''));
+    const texts = (await fc.sample(fc.array(piece, { maxLength: 5 }), { seed: 11, numRuns: 500 })).map((pieces) =>
+      pieces.join(''),
+    );
     const input = [CSV_BOM + CSV_HEAD, ...texts.map((text) => writeCsv(message(bytes(text))))].join('\n');
     const program = `import csv, json
 print(json.dumps([row["payload"] for row in csv.DictReader(open(0, encoding="utf-8-sig", newline=""), strict=True) if row["seq"]]))`;

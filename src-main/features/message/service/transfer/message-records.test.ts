@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { CSV_HEAD } from './message-line.ts';
@@ -57,7 +57,7 @@ test('finds every message in any form of the same list', async () => {
     (all) => `[\n${all.map((item) => JSON.stringify(item)).join(',\n')}\n]`,
   ];
   await fc.assert(
-    fc.asyncProperty(messages, fc.constantFrom(...forms), async (all, form) => {
+    fc.property(messages, fc.constantFrom(...forms), async (all, form) => {
       expect((await read(form(all))).map(([, value]) => value)).toEqual(all);
     }),
     { numRuns: caseCount(200) },

@@ -15,7 +15,9 @@ export async function awaitInterest(readers: readonly Instance[], publishers: re
   const probes = readers.map((reader, at) => {
     const arrived = new Set<string>();
     const subscription = reader.connection.subscribe(`${inbox}.${at}`, {
-      callback: (error, message) => void (error || arrived.add(message.string())),
+      callback: (error, message) => {
+        if (!error) arrived.add(message.string());
+      },
     });
     return { reader, arrived, subscription };
   });

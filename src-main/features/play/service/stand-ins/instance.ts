@@ -72,7 +72,9 @@ export class Instance {
         pull?.subscription ??
         this.connection.subscribe(subject, {
           ...(through.kind === 'core' && through.queue !== null && { queue: through.queue }),
-          callback: (error, message) => void (error || this.#received(line, message)),
+          callback: (error, message) => {
+            if (!error) this.#received(line, message);
+          },
         });
       this.#reads.set(line, { subscription, pull, subject });
     }

@@ -35,7 +35,9 @@ export class Observer {
     }
     for (const [subject, take] of wanted) {
       if (this.#subscriptions.has(subject)) continue;
-      const callback = (error: Error | null, message: Msg): void => void (error || take(message));
+      const callback = (error: Error | null, message: Msg): void => {
+        if (!error) take(message);
+      };
       this.#subscriptions.set(subject, this.#connection.subscribe(subject, { callback }));
     }
   }

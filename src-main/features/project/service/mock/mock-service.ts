@@ -58,7 +58,9 @@ export class MockService {
     this.#folder = new FolderFiles(workspace, 'mocks');
     this.#files = folderCell<ValueOf<'mock.files'>>({ folder: '', files: [] }, workspace, 'mocks', () => this.#poll());
     const all = () => [...this.#mocks.values()].map(({ mock }) => mock);
-    target.beforeStop(async () => void (await Promise.allSettled(all().map((mock) => mock.suspend()))));
+    target.beforeStop(async () => {
+      await Promise.allSettled(all().map((mock) => mock.suspend()));
+    });
     target.onRun(() => all().forEach((mock) => void mock.resume()));
     this.served = serve(part, {
       'mock.running': () => this.#running,

@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compareBody } from '../../model/request/differences.ts';
 import type { StepOutcome } from '../../model/request/outcome.ts';
@@ -25,16 +25,16 @@ const ENCODED = {
 };
 const anySecret = fc.stringMatching(/^[G-Z][G-Z"\\/+&<% \nü€.]{2,60}[G-Z]$/, { size: 'max' });
 
-test.each(Object.entries({ ...ESCAPED, ...ENCODED }))('a secret is masked as %s', (_, write) => {
-  fc.assert(
+test.each(Object.entries({ ...ESCAPED, ...ENCODED }))('a secret is masked as %s', async (_, write) => {
+  await fc.assert(
     fc.property(anySecret, (secret) => {
       expect(new SecretMask([secret]).text(`key=${write(secret)};`)).toBe('key=•••;');
     }),
   );
 });
 
-test.each(['base64', 'base64url'] as const)('a secret is masked at any place of a text in %s', (encoding) => {
-  fc.assert(
+test.each(['base64', 'base64url'] as const)('a secret is masked at any place of a text in %s', async (encoding) => {
+  await fc.assert(
     fc.property(anySecret, fc.nat(5), fc.boolean(), (secret, before, isJson) => {
       const text = Buffer.from(`${'u'.repeat(before)}${isJson ? inJson(secret) : secret}!!!`).toString(encoding);
 
@@ -47,17 +47,20 @@ test.each(['base64', 'base64url'] as const)('a secret is masked at any place of 
   );
 });
 
-test.each(Object.entries(ESCAPED))('a failure that cuts a secret as %s shows at most three letters', (_, write) => {
-  fc.assert(
-    fc.property(anySecret, fc.integer({ min: 120, max: 205 }), (secret, before) => {
-      const answer = JSON.stringify({ token: '0'.repeat(before) + write(secret) });
+test.each(Object.entries(ESCAPED))(
+  'a failure that cuts a secret as %s shows at most three letters',
+  async (_, write) => {
+    await fc.assert(
+      fc.property(anySecret, fc.integer({ min: 120, max: 205 }), (secret, before) => {
+        const answer = JSON.stringify({ token: '0'.repeat(before) + write(secret) });
 
-      const { found } = new SecretMask([secret]).inside(compareBody('The answer', { token: 'other' }, answer));
+        const { found } = new SecretMask([secret]).inside(compareBody('The answer', { token: 'other' }, answer));
 
-      expect(found?.match(/[G-Z]/g)?.length ?? 0).toBeLessThan(4);
-    }),
-  );
-});
+        expect(found?.match(/[G-Z]/g)?.length ?? 0).toBeLessThan(4);
+      }),
+    );
+  },
+);
 
 test.each([
   ['one part of a token', 'eyJhbGciOiJIUzI1NiJ9.eyJzdWIiOiIxMjM0In0.c2lnbmF0dXJl', 'eyJzdWIiOiIxMjM0In0'],

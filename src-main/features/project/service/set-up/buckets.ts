@@ -148,7 +148,11 @@ export async function removeBuckets(context: SetUpContext): Promise<void> {
       if (messages === undefined) continue;
       const data = { loses: [`${formatCountOf(messages, 'message')} of ${stream}`], question: `The ${kind} has data.` };
       const change = plainChange({ kind, name: bucket, does: 'delete', ...source }, messages === 0 ? {} : data);
-      if (await run.offer(change, async () => void (await host.call(remove, { bucket, confirm: bucket }))))
+      if (
+        await run.offer(change, async () => {
+          await host.call(remove, { bucket, confirm: bucket });
+        })
+      )
         record.setItem(id, false);
     }
   }

@@ -51,7 +51,9 @@ export async function setUpServer(context: SetUpContext): Promise<void> {
       { kind: 'setting', name: 'server', does: 'update', ...project.sourceOf('lab', 'server') },
       { fields: [{ field: 'server', from, to }], question },
     );
-    const use = async () => void (await host.call('lab.useVersion', { version: to, node: null, acceptsLoss }));
+    const use = async () => {
+      await host.call('lab.useVersion', { version: to, node: null, acceptsLoss });
+    };
     if (!(await run.offer(change, use))) return;
   }
   record.setItem('server', server !== undefined);

@@ -31,7 +31,10 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
   }));
   if (fields.length === 0) {
     const hasOtherOrigin = Object.values(origins).some(({ from }) => from !== 'project');
-    if (hasOtherOrigin && run.mode !== 'preview') await run.attempt(source, async () => void (await write(wanted)));
+    if (hasOtherOrigin && run.mode !== 'preview')
+      await run.attempt(source, async () => {
+        await write(wanted);
+      });
     record.setItem('limits', isDeclared);
     return nothingLeft;
   }

@@ -57,8 +57,9 @@ export async function setUpUsers(context: SetUpContext): Promise<void> {
   );
   if (declared.length + removed.length === 0) return;
   const present = new Map(itemsOf(await accessOf(context)).map((item) => [idOf(item), item]));
-  const write = async (edit: (access: Access) => Access): Promise<void> =>
-    void (await host.call('access.write', edit(await accessOf(context))));
+  const write = async (edit: (access: Access) => Access): Promise<void> => {
+    await host.call('access.write', edit(await accessOf(context)));
+  };
 
   for (const item of declared) {
     const { kind, name, path, putInto } = item;

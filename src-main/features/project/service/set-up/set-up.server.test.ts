@@ -1,7 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { stringify } from 'yaml';
 import { tempFolder } from '#core/testing/temp-folder.ts';
@@ -98,7 +98,7 @@ async function configsOf(lab: TestCore): Promise<object> {
 
 test('any series of changes to the files ends in the lab that a first set-up gives, and keeps the messages', async () => {
   using folder = tempFolder();
-  const [first, ...later] = fc.sample(files, VERSIONS) as [Files, ...Files[]];
+  const [first, ...later] = (await fc.sample(files, VERSIONS)) as [Files, ...Files[]];
   write(folder.path, first);
   const options = { project: join(folder.path, 'jetlab.yaml'), startsLab: false };
   await using lab = await TestCore.ready(options);

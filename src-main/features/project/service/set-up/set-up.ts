@@ -89,7 +89,11 @@ export async function setUpContents(context: SetUpContext, afterDesign?: () => P
     // If the design also declares the bucket's stream, the design creates it and sets its options. jetlab.yaml then
     // provides only its contents.
     const exists =
-      `stream:${stream}` in record.design ? hasStreams : await run.offer(change, async () => void (await create()));
+      `stream:${stream}` in record.design
+        ? hasStreams
+        : await run.offer(change, async () => {
+            await create();
+          });
     if (!exists && run.mode !== 'preview') usable.delete(stream);
   }
 

@@ -9,7 +9,6 @@ import { startCluster } from '#broker/embed/index.ts';
 import { UserProject } from '#broker/embed/testing/open-user-project.ts';
 import { testServerProgram } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { oldNode } from '../../cli/testing/old-node.ts';
 
 const server = testServerProgram().path;
 const FILES = {
@@ -122,7 +121,7 @@ test.each([
   });
 });
 
-test('the installed library sets a project up, also on Node 20, and leaves nothing when its test ends without a close', async () => {
+test('the installed library sets a project up, and leaves nothing when its test ends without a close', async () => {
   await using user = await UserProject.open();
   writeFiles(user.dir, {
     ...FILES,
@@ -132,7 +131,7 @@ await cluster.reset();
 console.log('leader', await cluster.leaderOf('ORDERS', 'billing'));`,
   });
 
-  expect(await user.run(oldNode ?? process.execPath, ['main.mjs'])).toMatchObject({
+  expect(await user.run(process.execPath, ['main.mjs'])).toMatchObject({
     code: 0,
     output: expect.stringMatching(/leader n\d/),
   });

@@ -12,22 +12,18 @@ export function commandScripts(root: string, platform: NodeJS.Platform): Record<
     const packed = join(root, '..', 'bin', 'jetlab');
     return existsSync(packed) ? { jetlab: `#!/bin/sh\n# ${MARK}\nexec ${posixWord(packed)} "$@"\n` } : {};
   }
-  return platform === 'win32' ? windowsScripts(launcher) : { jetlab: posixScript(root, launcher) };
+  return platform === 'win32' ? windowsScripts(launcher) : { jetlab: posixScript(launcher) };
 }
 
-/** Prefers the Node that a checkout has installed for itself, which saves a second start on an old Node. */
-function posixScript(root: string, launcher: string): string {
-  const node = join(root, 'node_modules', `node-linux-${process.arch}`, 'bin', 'node');
+function posixScript(launcher: string): string {
   return `#!/bin/sh
 # ${MARK}
 launcher=${posixWord(launcher)}
-node=${posixWord(node)}
 if [ ! -f "$launcher" ]; then
   echo "$launcher is gone. Run 'npx --no-install jetlab shell install' where Jetlab is now, or delete $0." >&2
   exit 1
 fi
-[ -x "$node" ] || node=node
-exec "$node" "$launcher" "$@"
+exec node "$launcher" "$@"
 `;
 }
 

@@ -35,7 +35,11 @@ async function openLesson(): Promise<AsyncDisposable> {
   const run = lab.topic('lesson.run', null);
   await lab.call('lesson.start', { id: 'loaded', from: 'beginning' });
   await until('the first step', () => run.value?.at === 'step', { withinMs: 30_000, lastSeen: () => run.value });
-  return { [Symbol.asyncDispose]: async () => void (await lab.call('lesson.leave', null)) };
+  return {
+    [Symbol.asyncDispose]: async () => {
+      await lab.call('lesson.leave', null);
+    },
+  };
 }
 
 async function loadOwnStream(stream: string): Promise<void> {

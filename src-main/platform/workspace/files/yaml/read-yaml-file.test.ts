@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { readYamlFile } from './read-yaml-file.ts';
@@ -24,8 +24,8 @@ const spelling = fc
     ([sign, whole, fraction, power]) => sign + whole + (fraction ? `.${fraction}` : '') + (power ? `e${power}` : ''),
   );
 
-test('a number arrives with the characters that were typed, and as its value where a number is wanted', () => {
-  fc.assert(
+test('a number arrives with the characters that were typed, and as its value where a number is wanted', async () => {
+  await fc.assert(
     fc.property(spelling, (written) => {
       const { file } = read(`text: ${written}\ncount: ${written}\nany: [${written}, { ${written}: x }]`);
 

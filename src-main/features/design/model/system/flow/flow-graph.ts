@@ -54,8 +54,9 @@ export function flowGraphOf(system: System, isMeasured: boolean): { cards: Card[
   );
 
   const steps: Step[] = [];
-  const add = (from: Port | undefined, to: Port | undefined, step: Omit<Step, 'from' | 'to'>): void =>
-    void (from && to && steps.push({ from, to, ...step }));
+  const add = (from: Port | undefined, to: Port | undefined, step: Omit<Step, 'from' | 'to'>): void => {
+    if (from && to) steps.push({ from, to, ...step });
+  };
   const inputOf = new Map(inputs.flatMap((input) => input.routes.map((route) => [route, input])));
   const routesOf = Map.groupBy(system.routes, ({ subject }) => subject);
 

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { isDeepStrictEqual } from 'node:util';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { importDesign } from '../../index.ts';
@@ -67,8 +67,8 @@ const NATS = String.raw`nats() { printf nats; for w; do printf ' %s' "§{w@Q}"; 
 test.skipIf(process.platform !== 'linux')(
   'an import without gaps has the values that bash passes',
   { timeout: 120_000 },
-  () => {
-    const certain = fc.sample(scripts, { seed: 1, numRuns: caseCount(6000) }).flatMap((script) => {
+  async () => {
+    const certain = (await fc.sample(scripts, { seed: 1, numRuns: caseCount(6000) })).flatMap((script) => {
       const { imported } = importDesign(script, 'file');
       return imported === null || hasGaps(accountOf(imported)) ? [] : { script, streams: imported.design.streams };
     });

@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { importDesign } from '../../index.ts';
@@ -53,24 +53,28 @@ const scripts = fc
     );
   });
 
-test.skipIf(process.platform !== 'linux')('an import without gaps has what bash runs', { timeout: 120_000 }, () => {
-  const certain = fc.sample(scripts, { seed: 1, numRuns: caseCount(1000) }).flatMap((script) => {
-    const { imported } = importDesign(script, 'file');
-    if (imported === null || hasGaps(accountOf(imported))) return [];
-    return { script, streams: imported.design.streams.map(({ name, subjects }) => `${name} ${String(subjects)}`) };
-  });
-  const input = ['nats() { echo "$3 $5"; }', ...certain.map(({ script }) => `(\n${script})\necho ---`)].join('\n');
-  const { stdout, stderr } = spawnSync('bash', { input, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
-  const runs = stdout.split('---\n').map((run) => [...new Set(run.split('\n').filter(Boolean))]);
+test.skipIf(process.platform !== 'linux')(
+  'an import without gaps has what bash runs',
+  { timeout: 120_000 },
+  async () => {
+    const certain = (await fc.sample(scripts, { seed: 1, numRuns: caseCount(1000) })).flatMap((script) => {
+      const { imported } = importDesign(script, 'file');
+      if (imported === null || hasGaps(accountOf(imported))) return [];
+      return { script, streams: imported.design.streams.map(({ name, subjects }) => `${name} ${String(subjects)}`) };
+    });
+    const input = ['nats() { echo "$3 $5"; }', ...certain.map(({ script }) => `(\n${script})\necho ---`)].join('\n');
+    const { stdout, stderr } = spawnSync('bash', { input, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
+    const runs = stdout.split('---\n').map((run) => [...new Set(run.split('\n').filter(Boolean))]);
 
-  const wrong = certain
-    .map((one, at) => ({ ...one, run: runs[at] }))
-    .filter(({ streams, run }) => String(streams) !== String(run));
+    const wrong = certain
+      .map((one, at) => ({ ...one, run: runs[at] }))
+      .filter(({ streams, run }) => String(streams) !== String(run));
 
-  expect(stderr).toBe('');
-  expect(certain.length).toBeGreaterThan(caseCount(100));
-  expect(wrong.toSorted((a, b) => a.script.length - b.script.length).slice(0, 8)).toEqual([]);
-});
+    expect(stderr).toBe('');
+    expect(certain.length).toBeGreaterThan(caseCount(100));
+    expect(wrong.toSorted((a, b) => a.script.length - b.script.length).slice(0, 8)).toEqual([]);
+  },
+);
 
 const redirection = fc.constantFrom(
   ...['<', '>', '>>', '2>', '&>', '0<', '<>', '<<<'].flatMap((sign) => [` ${sign}/dev/null`, ` ${sign} /dev/null`]),
@@ -91,17 +95,17 @@ const redirection = fc.constantFrom(
   '<<END',
 );
 
-test.skipIf(process.platform !== 'linux')('a command has the arguments that bash passes', () => {
+test.skipIf(process.platform !== 'linux')('a command has the arguments that bash passes', async () => {
   const words = ['nats', 'consumer', 'add', 'A', '--filter', '"a.>"', '--config', "<(echo '{ }' | cat)", "'<b'"];
-  const lines = fc
-    .sample(fc.array(redirection, { minLength: words.length, maxLength: words.length }), {
+  const lines = (
+    await fc.sample(fc.array(redirection, { minLength: words.length, maxLength: words.length }), {
       seed: 1,
       numRuns: caseCount(200),
     })
-    .map((after) => {
-      const line = words.map((word, at) => word + (word.startsWith('<') ? '' : after[at])).join(' ');
-      return `${line}\n${'END\n'.repeat(line.split('END').length - 1)}`;
-    });
+  ).map((after) => {
+    const line = words.map((word, at) => word + (word.startsWith('<') ? '' : after[at])).join(' ');
+    return `${line}\n${'END\n'.repeat(line.split('END').length - 1)}`;
+  });
   const input = ['exec 9>&1', 'nats() { echo "nats $*" >&9; }', ...lines].join('\n');
   const { stdout } = spawnSync('bash', { input, env: { PATH: process.env['PATH'] }, encoding: 'utf8' });
   const runs = stdout

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { gapsOf, read } from '../../testing/read-import.ts';
 
@@ -12,7 +12,7 @@ const FORMS: [before: string, item: (name: string, subject: string) => string, a
 const SUBJECTS = ['orders.created', 'orders.paid', 'orders.sent'];
 const subjectsOf = (text: string) => read(text, 'subjects').design.subjects.map(({ subject }) => subject);
 
-test('block comments hide no subject, and add none, wherever they stand', () => {
+test('block comments hide no subject, and add none, wherever they stand', async () => {
   const gap = fc.constantFrom(
     ' ',
     '\n  ',
@@ -20,7 +20,7 @@ test('block comments hide no subject, and add none, wherever they stand', () => 
     " /* it's old */\n  ",
     ' /* OLD = "old.one",\n  "old.two", */ ',
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...FORMS), fc.array(gap, { minLength: 3, maxLength: 3 }), (form, gaps) => {
       const [before, item, after] = form;
       const items = SUBJECTS.map((subject, at) => `${gaps[at]}${item(`NAME_${at}`, subject)}`);

@@ -134,7 +134,7 @@ function guessForm(table: TextTable, chosen: ChosenColumns): TableForm | null {
   const sides = [find('publishes', PUBLISHES), find('subscribes', SUBSCRIBES)] as const;
   const subject = uses.includes('subject') ? uses.indexOf('subject') : subjectColumn({ ...table, rows }, uses);
   const isExact = subject >= 0 && (uses[subject] === 'subject' || columnNamed(titles[subject] ?? '') === 'subject');
-  const put = (at: number, use: ColumnUse): void => void (at >= 0 && (uses[at] ??= use));
+  const put = (at: number, use: ColumnUse): unknown => at >= 0 && (uses[at] ??= use);
   const filled = (other: (title: string, at: number) => ColumnUse): ColumnUse[] =>
     uses.map((use, at) => use ?? other(titles[at] ?? '', at));
   if (service >= 0 && Math.max(...sides) >= 0 && !isExact) {

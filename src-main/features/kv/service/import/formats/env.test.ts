@@ -2,7 +2,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test } from 'vitest';
 import { envOf, parseEnv } from './env.ts';
 
@@ -25,9 +25,9 @@ const PIECES = [
   'ü😀',
   '=',
 ];
-const VALUES = fc
-  .sample(fc.array(fc.constantFrom(...PIECES), { maxLength: 6 }), { seed: 11, numRuns: 1_000 })
-  .map((pieces) => pieces.join(''));
+const VALUES = (
+  await fc.sample(fc.array(fc.constantFrom(...PIECES), { maxLength: 6 }), { seed: 11, numRuns: 1_000 })
+).map((pieces) => pieces.join(''));
 const EXPORTED = VALUES.map((value, at) => envOf(`K${at}`, value))
   .map((item) => ('line' in item ? item.line : ''))
   .join('');

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { importFormatOf } from '../../../model/import-format.ts';
 import type { KvImportFormat } from '../../../model/kv-bulk.ts';
@@ -45,7 +45,7 @@ test('reads what was copied from a page, and names with capitals', () => {
   expect(read('json', '[{"Key":"a","Value":"1"},{"KEY":"b","VALUE":"2"}]')).toEqual({ a: '1', b: '2' });
 });
 
-test('every cell of a table is a key or a value, or its column is named', () => {
+test('every cell of a table is a key or a value, or its column is named', async () => {
   const value = fc.stringMatching(/^[a-zA-Z0-9.;:'"=, äß-]{0,12}$/).map((text) => text.trim());
   const file = fc.record({
     columns: fc.shuffledSubarray(['Key', 'VALUE', 'note', 'changed by'], { minLength: 4 }),
@@ -53,7 +53,7 @@ test('every cell of a table is a key or a value, or its column is named', () => 
     separator: fc.constantFrom(',', ';', '\t', '|', ', '),
     ends: fc.array(fc.constantFrom('\n', '\r\n', '\n   \n'), { minLength: 8, maxLength: 8 }),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(file, ({ columns, values, separator, ends }) => {
       const quoted = (cell: string): string => (/[,;"]|^$/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell);
       const cellOf = (column: string, row: number): string =>

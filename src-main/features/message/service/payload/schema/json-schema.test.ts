@@ -1,5 +1,5 @@
 import { Validator } from '@cfworker/json-schema';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { jsonRules, SchemaRegistry } from './schema-registry.ts';
@@ -44,12 +44,12 @@ function schemas(depth: number, refs: string[]): fc.Arbitrary<object> {
     .map((rules: object) => ('then' in rules || 'else' in rules ? { if: having('a'), ...rules } : rules));
 }
 
-test('the verdict on generated schemas and payloads is that of another validator', () => {
+test('the verdict on generated schemas and payloads is that of another validator', async () => {
   const payloads = fc.array(around(around(scalar)), { minLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(schemas(2, ['#/$defs/base']), schemas(1, []), payloads, (rules, base, values) => {
       const schema = { ...rules, $defs: { base } };
-      const [check, oracle] = [checkerOf(schema), new Validator(structuredClone(schema), '2020-12')];
+      const [check, oracle] = [checkerOf(schema), new Validator(structuredClone(schema), { defaultDraft: '2020-12' })];
       for (const value of values) {
         const verdict = check(value);
         expect(verdict?.unchecked ?? verdict?.doubt ?? verdict?.problems.length === 0).toBe(

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import protobuf from 'protobufjs';
 import protojson from 'protobufjs/ext/protojson.js';
 import { expect, test } from 'vitest';
@@ -25,7 +25,7 @@ const Event = protobuf.parse(PROTO, root).root.lookupType('Event');
 
 const encode = (json: string) => encodeProtobuf(parseExactJson(json, 'digits'), 'Event', shapes);
 
-test('free JSON and a json_name arrive as protobufjs reads them', () => {
+test('free JSON and a json_name arrive as protobufjs reads them', async () => {
   const key = fc.constantFrom('a', 'fields', 'values', 'numberValue');
   const { json } = fc.letrec((tie) => ({
     json: fc.oneof(
@@ -35,7 +35,7 @@ test('free JSON and a json_name arrive as protobufjs reads them', () => {
       fc.dictionary(key, tie('json')),
     ),
   }));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.dictionary(key, json), json, (details, value) => {
       const event = { uid: 'e1', details, value };
 
