@@ -88,8 +88,13 @@ export class Screen implements AsyncDisposable {
 
   /** The ids of the visible windows whose title matches this extended regular expression. */
   async windows(title: string): Promise<string[]> {
-    const found = await this.run('xdotool', 'search', '--onlyvisible', '--name', title).catch(() => '');
-    return found.split('\n').filter(Boolean);
+    // xdotool fails in silence if there is none, and with a message if any window closes while it searches.
+    const search = () =>
+      this.run('xdotool', 'search', '--onlyvisible', '--name', title).then(
+        (found) => found.split('\n'),
+        ({ stderr }: { stderr?: string }) => (stderr === '' ? [] : null),
+      );
+    return until('a search of the windows', search);
   }
 
   /** Waits until a window with such a title has the keyboard, and returns its title. */

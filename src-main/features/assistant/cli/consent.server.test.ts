@@ -233,6 +233,19 @@ test('clean_up leaves and names what the user has added to a stream or bucket of
   expect(assistant.asked).toEqual([expect.stringContaining('billing'), expect.stringContaining('change SHARED')]);
 });
 
+test('a lower maxBytes deletes no key of a bucket, and the answer says so', async () => {
+  await lab.json('kv', 'add', 'tight');
+  await lab.json('kv', 'put', 'tight', 'mine', 'x'.repeat(600));
+  await using assistant = await assistantOf(lab, { user: { action: 'decline' } });
+
+  const answer = await assistant.call('configure', { bucket: { name: 'tight', maxBytes: 200 } });
+
+  expect(JSON.stringify(answer)).toContain('keeps its keys');
+  expect(assistant.asked).toEqual([]);
+  expect(await info('KV_tight')).toMatchObject({ config: { max_bytes: 200 }, state: { messages: 1 } });
+});
+
+// Last, because its fault is still being cleared when it ends.
 test('a fault is listed with the time that the assistant gave it', async () => {
   await using assistant = await assistantOf(lab);
 
@@ -251,16 +264,4 @@ test('a fault is listed with the time that the assistant gave it', async () => {
     ASKED,
   );
   expect(listed).not.toContain('min');
-});
-
-test('a lower maxBytes deletes no key of a bucket, and the answer says so', async () => {
-  await lab.json('kv', 'add', 'tight');
-  await lab.json('kv', 'put', 'tight', 'mine', 'x'.repeat(600));
-  await using assistant = await assistantOf(lab, { user: { action: 'decline' } });
-
-  const answer = await assistant.call('configure', { bucket: { name: 'tight', maxBytes: 200 } });
-
-  expect(JSON.stringify(answer)).toContain('keeps its keys');
-  expect(assistant.asked).toEqual([]);
-  expect(await info('KV_tight')).toMatchObject({ config: { max_bytes: 200 }, state: { messages: 1 } });
 });
