@@ -42,7 +42,7 @@ test('the figures of a consumer never accuse it of more messages than it gave up
       advised.set(stream, (advised.get(stream) ?? new Set()).add(seq));
     },
   });
-  const situations = (await fc.sample(Situation, RUNS)).entries();
+  const situations = (await fc.sample(Situation, { numRuns: RUNS })).entries();
   const found = { exact: 0, some: 0 };
   const play = async (): Promise<void> => {
     for (const [i, situation] of situations) {

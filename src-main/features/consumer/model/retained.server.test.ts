@@ -37,7 +37,7 @@ const Situation = fc.record({
 type Situation = typeof Situation extends fc.Arbitrary<infer T> ? T : never;
 
 test('a change of a consumer deletes the messages that the rule names, and no others', async () => {
-  const situations = (await fc.sample(Situation, RUNS)).entries();
+  const situations = (await fc.sample(Situation, { numRuns: RUNS })).entries();
   const played: Awaited<ReturnType<typeof play>>[] = [];
   await Promise.all(
     Array.from({ length: AT_ONCE }, async () => {

@@ -114,10 +114,9 @@ test('the checks refuse exactly the streams that a cluster refuses', async () =>
     max_consumers: fc.constantFrom(-1, -1, 2, 3),
   });
 
-  for (const [values, configs] of await fc.sample(
-    fc.tuple(limits, fc.array(config, { minLength: 5, maxLength: 5 })),
-    10,
-  )) {
+  for (const [values, configs] of await fc.sample(fc.tuple(limits, fc.array(config, { minLength: 5, maxLength: 5 })), {
+    numRuns: 10,
+  })) {
     await set(lab, values);
     const created: LimitedStream[] = [];
     for (const [at, fields] of configs.entries()) {

@@ -36,7 +36,7 @@ test.each([true, false])('prints the chosen messages of a stream with gaps (allo
   );
   for (const { last, from, to, subject } of [
     {},
-    ...(await fc.sample(choice, 7)),
+    ...(await fc.sample(choice, { numRuns: 7 })),
   ] as (typeof choice extends fc.Arbitrary<infer T> ? T : never)[]) {
     const options = Object.entries({ last, from, to, subject: subject && `${name}.${subject}` }).flatMap(
       ([option, value]) => (value === undefined ? [] : [`--${option}`, String(value)]),

@@ -98,7 +98,7 @@ async function configsOf(lab: TestCore): Promise<object> {
 
 test('any series of changes to the files ends in the lab that a first set-up gives, and keeps the messages', async () => {
   using folder = tempFolder();
-  const [first, ...later] = (await fc.sample(files, VERSIONS)) as [Files, ...Files[]];
+  const [first, ...later] = (await fc.sample(files, { numRuns: VERSIONS })) as [Files, ...Files[]];
   write(folder.path, first);
   const options = { project: join(folder.path, 'jetlab.yaml'), startsLab: false };
   await using lab = await TestCore.ready(options);
