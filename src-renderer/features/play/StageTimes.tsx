@@ -36,7 +36,10 @@ export function StageTimes({ service }: { service: string }) {
           key={stage.row}
           rows={[
             ...(stages.length > 1 ? [['Input', listed(stage.subjects, 1) || throughText(stage.through)] as const] : []),
-            ['Waiting', spreadText(stage.waitMs)],
+            [
+              'Waiting',
+              stage.stalledMs === null ? spreadText(stage.waitMs) : `the oldest for ${formatLength(stage.stalledMs)}`,
+            ],
             ['Work', spreadText(stage.workMs)],
             ['Handles', `${rateText(stage.handledPerSecond)} of ${rateText(stage.arrivingPerSecond)}`],
             ...(describeBacklog(stage) === '' ? [] : [['Backlog', describeBacklog(stage)] as const]),

@@ -55,6 +55,17 @@ export function fieldValues(command: Command, fields: readonly Field[], preset: 
     // switch that appears on the command line sets its field to the opposite of the preset.
     return [[name, unit === 'switch' ? preset[name] !== true : command.getOptionValue(key)] as const];
   });
+  // A list takes all the words up to the next option, also one that was meant as a field of `edit`.
+  for (const word of chosen.flatMap(([, value]) => (Array.isArray(value) ? value.map(String) : []))) {
+    const [name, value] = word.split(/=(.*)/s);
+    const meant = value === undefined ? undefined : optionsOf(fields, preset).find((one) => one.name === name);
+    if (meant !== undefined)
+      throw natsError('invalid-config', {
+        field: null,
+        reason: `${word} would become an entry of the list before it`,
+        advice: `Here, set ${name} with the option ${meant.option.flags}.`,
+      });
+  }
   return { ...preset, ...Object.fromEntries(chosen) };
 }
 

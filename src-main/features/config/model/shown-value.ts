@@ -23,6 +23,16 @@ export function shownValue(field: { name: string; unit: FieldUnit; unlimited?: n
   if (Array.isArray(value) && value.every((item) => typeof item === 'string'))
     return value.length === 0 ? 'none' : value.join('  ');
   if (typeof value === 'string') return value;
-  const json = JSON.stringify(value);
-  return json === '{}' ? 'none' : json;
+  return partsOf(value) || 'none';
+}
+
+/** A nested value such as a source: "ORDERS (filter_subject: orders.eu.>)". */
+function partsOf(value: unknown): string {
+  if (Array.isArray(value)) return value.map(partsOf).join('; ');
+  if (typeof value !== 'object' || value === null) return String(value);
+  const { name, ...rest } = value as Record<string, unknown>;
+  const parts = Object.entries(rest)
+    .map(([key, part]) => `${key}: ${typeof part === 'object' ? `[${partsOf(part)}]` : partsOf(part)}`)
+    .join(', ');
+  return name === undefined ? parts : `${partsOf(name)}${parts && ` (${parts})`}`;
 }

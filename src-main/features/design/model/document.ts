@@ -72,6 +72,7 @@ export const PlannedSubject = z.looseObject({
     .union([z.string(), z.boolean(), z.record(z.string(), z.unknown())])
     .optional()
     .describe('JSON Schema of the payload, or the name of one under schemas.'),
+  content_type: z.string().optional().describe('The media type of the payload, if it is not JSON.'),
   example: z.unknown().optional().describe('A payload as it might be.'),
   owner: z.string().optional(),
   publishers: names.optional(),

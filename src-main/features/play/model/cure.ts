@@ -1,7 +1,7 @@
-import { checkAssets } from '#features/canvas/model/gesture/check-assets.ts';
 import { consumerName, type Design } from '#features/design/model/document.ts';
 import { environmentOn, ownValues, withValues, type Configured } from '#features/design/model/environment.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
+import { checkAssets } from '#features/design/model/wiring/check-assets.ts';
 import { readThroughConsumer } from '#features/design/model/wiring/cures.ts';
 import { only } from '#features/design/model/wiring/make-offer.ts';
 import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';

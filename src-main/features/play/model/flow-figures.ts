@@ -57,7 +57,7 @@ export function figuresOfPlay(status: PlayStatus, lost: ReadonlyMap<Link, number
       const consumer = stream?.consumers.find((other) => other.name === name);
       const own = stages.filter((stage) => stage.consumer === path);
       const sum = (figure: 'backlog' | 'growthPerSecond') => own.reduce((all, stage) => all + stage[figure], 0);
-      const waits = own.flatMap(({ waitMs }) => waitMs?.median ?? []);
+      const waits = own.flatMap(({ waitMs, stalledMs }) => stalledMs ?? waitMs?.median ?? []);
       if (consumer === undefined) return null;
       const remark = consumer.redelivered ? `${formatCount(consumer.redelivered)} redelivered` : '';
       // The ledger does not know the messages of a user's program.

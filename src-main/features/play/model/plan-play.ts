@@ -1,7 +1,6 @@
 import { formatFew } from '#basics/text/count.ts';
 import { parseDuration } from '#basics/text/duration.ts';
 import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
-import { MessageRoutes } from '#features/canvas/model/message-routes.ts';
 import { type Design, type PlannedSubject } from '#features/design/model/document.ts';
 import { environmentOn, inEnvironment } from '#features/design/model/environment.ts';
 import { queueOf } from '#features/design/model/flow/handlers.ts';
@@ -15,6 +14,7 @@ import { checkUses } from '#features/design/model/lint/reader-rules.ts';
 import { checkRequests } from '#features/design/model/lint/request-rules.ts';
 import { Coverage } from '#features/design/model/match/coverage.ts';
 import { DEFAULT_SIZE, payloadText } from '#features/design/model/sample-payload.ts';
+import { MessageRoutes } from '#features/design/model/system/message-routes.ts';
 import { systemOf, type Route, type Store, type System } from '#features/design/model/system/system.ts';
 import { UNREAD_KEY, type UnreadFields } from '#features/design/model/text/read-design.ts';
 import { toPattern } from '#features/design/model/tokens.ts';

@@ -1,7 +1,7 @@
 import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
-import type { RoutedStream } from '#features/canvas/model/message-routes.ts';
 import type { Placeholder } from '#features/design/model/document.ts';
 import type { Handler } from '#features/design/model/flow/handlers.ts';
+import type { RoutedStream } from '#features/design/model/system/message-routes.ts';
 import type { ElementId, Store } from '#features/design/model/system/system.ts';
 import type { Through } from './balance.ts';
 import type { PlayStatus } from './status.ts';

@@ -1,10 +1,10 @@
 import { subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { tokensOf } from '#basics/subject/tokens.ts';
 import { formatFew } from '#basics/text/count.ts';
-import { MessageRoutes, type Stop } from '#features/canvas/model/message-routes.ts';
 import { consumerFilters, subscriberName, type Placeholder } from '#features/design/model/document.ts';
 import { extentOf } from '#features/design/model/match/coverage.ts';
 import { placeholderAccepts, placeholdersByName } from '#features/design/model/placeholder.ts';
+import { MessageRoutes, type Stop } from '#features/design/model/system/message-routes.ts';
 import type { Subject, System } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { PlanLine, PlayPlan } from './plan.ts';

@@ -19,9 +19,18 @@ export function timeRemarks({ stages, ways, requests }: PlayTimes): string[] {
   const [behind] = stages
     .filter(({ growthPerSecond }) => growthPerSecond > 0)
     .toSorted((a, b) => b.growthPerSecond - a.growthPerSecond);
+  const [stalled] = stages
+    .filter(({ stalledMs }) => stalledMs)
+    .toSorted((a, b) => Number(b.stalledMs) - Number(a.stalledMs));
   const chain = ways.find(({ isChain }) => isChain);
   return [
-    ...(behind ? [describeLag(behind, stages)] : []),
+    ...(stalled
+      ? [
+          `${stalled.service} handles nothing: the oldest of ${formatCountOf(stalled.backlog, 'message')} has waited ${formatLength(stalled.stalledMs)}.`,
+        ]
+      : behind
+        ? [describeLag(behind, stages)]
+        : []),
     ...requests
       .filter(({ timedOut, tooSlow }) => timedOut > 0 && tooSlow === 0)
       .slice(0, 1)

@@ -20,6 +20,8 @@ export const Stage = z.object({
   waitMs: Spread.nullable(),
   /** From then until it has done its work, with its requests. */
   workMs: Spread.nullable(),
+  /** The age of the oldest waiting message while the reader handles none. Its times are `null` then. */
+  stalledMs: z.number().nullable(),
   /** The messages that wait, without those that the reader works on. */
   backlog: count,
   /** These three are of the last 5 s in which the publishers ran. The growth is negative while a backlog drains. */

@@ -56,12 +56,14 @@ export function verdictOf({
     ...(balance.some(({ sent }) => sent !== null && sent > 0) ? [] : ['No message was sent to a reader or a stream.']),
   ];
   if (doubts.length > 0) return { verdict: 'inconclusive', criticalLost, text: `No verdict. ${doubts.join(' ')}` };
-  const others = losses.reduce((sum, { count }) => sum + count, 0);
+  const unanswered = unansweredOf(balance, times);
+  const others = losses.reduce((sum, { count }) => sum + count, 0) - unanswered;
   const waiting = balance.reduce((sum, row) => sum + (row.waiting ?? 0), 0);
   const text = [
     others === 0
       ? 'No message was lost.'
       : `${formatCountOf(others, 'message was', 'messages were')} lost, and none of them is declared loss-critical.`,
+    ...describeUnanswered(unanswered),
     ...(waiting === 0 ? [] : [`${formatCountOf(waiting, 'message is', 'messages are')} not handled yet.`]),
     ...(scaledDown === null ? [] : ['This holds only for what was sent, which is less than planned.']),
     ...timeRemarks(times),
@@ -74,14 +76,29 @@ export function verdictSoFar({ balance, times }: PlayStatus): { verdict: 'lost' 
   const losses = balance.flatMap((row) => row.losses);
   const sum = (figure: 'count' | 'critical'): number => losses.reduce((all, loss) => all + loss[figure], 0);
   const broken = brokenTimes(times);
+  const unanswered = unansweredOf(balance, times);
+  const others = sum('count') - unanswered;
   const lost =
     sum('critical') > 0
       ? `${formatCountOf(sum('critical'), 'loss-critical message is', 'loss-critical messages are')} lost.`
-      : sum('count') > 0
-        ? `${formatCountOf(sum('count'), 'message is', 'messages are')} lost, none declared loss-critical.`
+      : others > 0
+        ? `${formatCountOf(others, 'message is', 'messages are')} lost, none declared loss-critical.`
         : 'No loss counted so far.';
-  const text = [lost, ...broken, ...timeRemarks(times)].join(' ');
+  const text = [lost, ...describeUnanswered(unanswered), ...broken, ...timeRemarks(times)].join(' ');
   return { verdict: sum('critical') > 0 ? 'lost' : broken.length > 0 ? 'slow' : null, text };
+}
+
+/** Requests that no replier has handled. Unlike the publisher of a lost message, their caller knows it. */
+function unansweredOf(balance: readonly BalanceRow[], { requests }: PlayTimes): number {
+  const isRequest = (subject: string) => requests.some((one) => one.subject === subject);
+  return balance
+    .filter(({ through, planned }) => through.kind === 'core' && planned.length > 0 && planned.every(isRequest))
+    .flatMap(({ losses }) => losses)
+    .reduce((sum, { count, critical }) => sum + count - critical, 0);
+}
+
+function describeUnanswered(count: number): string[] {
+  return count === 0 ? [] : [`${formatCountOf(count, 'request')} got no reply, counting each retry.`];
 }
 
 /** Returns a sentence for each consumer through which stored messages should have reached a reader, but none did. */

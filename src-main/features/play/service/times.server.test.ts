@@ -4,7 +4,7 @@ import { canvasOf } from '#features/canvas/model/canvas-of.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { saveKnobs } from '../model/save-knobs.ts';
-import { verdictOf } from '../model/verdict.ts';
+import { verdictOf, verdictSoFar } from '../model/verdict.ts';
 import { PlayedLab } from './testing/played-lab.ts';
 
 let lab: TestCore;
@@ -87,6 +87,35 @@ test('knobs are saved in the design, and an edit of the design then counts again
   await lab.call('play.update', { source: { text: JSON.stringify(design) } });
   await lab.call('play.update', { source: { text: chain('7ms') } });
   await play.until('the edit', () => first().knobs.handleMs === 7 && first().knobs.instances === 1);
+});
+
+test('a stopped service has the age of its oldest message, and no time from before', async () => {
+  const play = await PlayedLab.start(lab, chain('10ms'));
+  await play.until('a time from end to end', ({ times }) => times.ways.length > 0);
+
+  await play.set('first', { isRunning: false });
+
+  await play.until('the stall', ({ times }) => Number(times.stages[0]?.stalledMs) > 3_000 && times.ways.length === 0);
+  expect(play.status.times.stages[0]).toMatchObject({ service: 'first', waitMs: null, instancesNeeded: null });
+  expect(verdictSoFar(play.status).text).toMatch(/first handles nothing: the oldest of \d+ messages has waited \d/);
+  await play.set('first', { isRunning: true });
+  await play.until('new times', ({ times }) => times.stages[0]?.stalledMs === null && times.ways.length > 0);
+});
+
+test('requests to a stopped replier are not called lost messages', async () => {
+  const play = await PlayedLab.start(
+    lab,
+    `version: 1
+name: asks
+services: [{ name: pricing, handles: [{ input: price.quote }] }]
+subjects: [{ subject: price.quote, kind: request, rate: 40, publishers: [api], subscribers: [pricing] }]
+`,
+  );
+  await play.grows('core price.quote to pricing', 'handled');
+  await play.set('pricing', { isRunning: false });
+  await play.grows('core price.quote to pricing', 'lost');
+
+  expect(verdictOf(await play.stop()).text).toMatch(/^No message was lost\. \d+ requests got no reply/);
 });
 
 test('callers time out behind a slow replier, and not once it has enough concurrency', async () => {

@@ -4,7 +4,7 @@ import { shownCommand, type CommandTarget } from '#features/codegen/model/shown-
 import type { OutputOf } from '#features/contracts.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { SILENT } from '../model/apply/apply-plan.ts';
-import { endedSubjects } from '../model/apply/ended-subjects.ts';
+import { endedSubjects, formatEnded } from '../model/apply/ended-subjects.ts';
 import { mappedAwayText } from '../model/apply/mapped-away.ts';
 import { formatFieldValue } from '../model/apply/sync.ts';
 import { followedText } from '../model/rename/format.ts';
@@ -53,8 +53,8 @@ export function differenceLines(
         : 'There is nothing to apply.'
       : `To apply the design, Jetlab needs ${formatCountOf(steps.length, 'step')}.`;
   const ended = endedSubjects(design, differences).map(
-    ({ subject, now }) =>
-      `${style.late('!')} After an apply, no stream stores ${subject}. Applications that still publish there lose messages.` +
+    ({ subject, now, except }) =>
+      `${style.late('!')} After an apply, no stream stores ${formatEnded({ subject, now, except })}. Applications that still publish there lose messages.` +
       (now === null ? '' : ` To rename it while they run: ${shownCommand(site, 'design', 'rename', subject, now)}`),
   );
   return [...lines, ...uncompared, ...ended, ...keptLines({ renames, mappedAway }, { file, site }, style), end];

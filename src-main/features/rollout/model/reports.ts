@@ -22,8 +22,10 @@ export const DesignDifference = z.object({
       loses: z.string().nullable(),
     }),
   ),
-  /** A field of the design that was not compared, and why. */
+  /** What was not compared, and why. */
   skipped: z.string().optional(),
+  /** The values that an apply keeps, because the design leaves them out. */
+  kept: z.record(z.string(), z.unknown()).optional(),
 });
 
 export const DesignStep = z.object({

@@ -1,7 +1,7 @@
 import { useEffect, useState } from 'react';
 import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
-import { useHost } from '#renderer/host/index.ts';
+import { useConnection, useHost } from '#renderer/host/index.ts';
 import { useDesign } from './design-state.ts';
 import { openDesign } from './open-design.ts';
 
@@ -11,9 +11,11 @@ export type Opening = { at: 'reading' } | { at: 'failed'; error: ErrorData } | {
 export function useOpenDesign(id: string): Opening {
   const host = useHost();
   const [opening, setOpening] = useState<Opening>(() => ({ at: useDesign.getState().id === id ? 'open' : 'reading' }));
+  // Tries again when the connection is back.
+  const isConnected = useConnection().at === 'open';
   useEffect(() => {
     let isWanted = true;
-    if (useDesign.getState().id === id) return undefined;
+    if (!isConnected || useDesign.getState().id === id) return undefined;
     void openDesign(host, id, () => isWanted)
       .then(() => isWanted && setOpening({ at: 'open' }))
       .catch((thrown: unknown) => {
@@ -23,6 +25,6 @@ export function useOpenDesign(id: string): Opening {
     return () => {
       isWanted = false;
     };
-  }, [host, id]);
+  }, [host, id, isConnected]);
   return opening;
 }

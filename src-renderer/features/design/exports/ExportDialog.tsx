@@ -1,9 +1,12 @@
 import { useMemo, useState } from 'react';
+import { formatFew } from '#basics/text/count.ts';
+import { withKept } from '#features/design/model/compare/compare.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { environmentNames, inEnvironment } from '#features/design/model/environment.ts';
 import { differencesOfExport } from '#features/design/model/export/differences.ts';
 import { EXPORTS } from '#features/design/model/export/index.ts';
 import { leavesOut } from '#features/design/model/text/read-design.ts';
+import { useAnswer } from '#renderer/host/index.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { CodeEditor } from '#renderer/ui/code-editor/CodeEditor.tsx';
@@ -13,6 +16,7 @@ import { Note } from '#renderer/ui/Note.tsx';
 import { saveFile } from '#renderer/ui/save-file.ts';
 import { savePng } from '#renderer/ui/save-image.ts';
 import { Select } from '#renderer/ui/Select.tsx';
+import { useDesign } from '../document/design-state.ts';
 import { EnvironmentSelect } from '../parts/EnvironmentSelect.tsx';
 import styles from './ExportDialog.module.css';
 
@@ -38,15 +42,22 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
   const [environment, setEnvironment] = useState<string | null>(null);
   const { title, fileName } = ALL[chosen];
   const isImage = chosen === 'svg' || chosen === 'png';
+  const id = useDesign((state) => state.id);
+  const asked = id === null || environment !== null ? undefined : { design: { id }, environment };
+  const { answer: compared } = useAnswer('design.compare', asked);
+  const kept = useMemo(
+    () => (environment === null ? (compared?.differences.filter((one) => one.kept) ?? []) : []),
+    [compared, environment],
+  );
   const made = useMemo(() => {
     try {
-      const planned = environment === null ? design : inEnvironment(design, environment);
+      const planned = environment === null ? withKept(design, kept) : inEnvironment(design, environment);
       const differences = chosen === 'png' ? [] : differencesOfExport(planned, chosen);
       return { text: ALL[chosen].text(planned), differences, wrong: null };
     } catch (error) {
       return { text: '', differences: [], wrong: error instanceof Error ? error.message : String(error) };
     }
-  }, [chosen, design, environment]);
+  }, [chosen, design, environment, kept]);
   const isIncomplete = useMemo(() => leavesOut(design), [design]);
   const copy = async () =>
     announce((await copyText(made.text)) ? `Copied ${title}` : 'The clipboard is not available.');
@@ -79,6 +90,15 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
         {isIncomplete && (
           <Note kind="late" title="The design has invalid values">
             The export does not contain them. Open the Text view to see and correct them.
+          </Note>
+        )}
+        {kept.length > 0 && (
+          <Note kind="plain" title="With values from the cluster">
+            The design leaves out{' '}
+            {formatFew(
+              kept.flatMap(({ name, kept: values = {} }) => Object.keys(values).map((field) => `${field} of ${name}`)),
+            )}
+            . An apply keeps them, so the export has them too.
           </Note>
         )}
         {made.differences.length > 0 && (

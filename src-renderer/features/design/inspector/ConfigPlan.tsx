@@ -21,8 +21,10 @@ import type { DesignModel } from '../view/design-model.ts';
 import { GonePlan } from './GonePlan.tsx';
 import styles from './inspector.module.css';
 import { NotesOf } from './NotesOf.tsx';
+import { shownConfig } from './plan-patch.ts';
 import { PlanFields } from './PlanFields.tsx';
 import { remove } from './remove-item.ts';
+import { useLiveConfig } from './use-live-config.ts';
 import { ValueField } from './ValueField.tsx';
 
 interface StreamPlanProps {
@@ -43,7 +45,8 @@ export function StreamPlan({ model, name, onClose }: StreamPlanProps) {
   const form = streamFormOf(name);
   const isStream = form.noun === 'stream';
   const label = name.slice(form.prefix.length);
-  const read = stream && readPlannedStream(stream);
+  const live = useLiveConfig(name, null, model.live.has(name));
+  const read = stream && readPlannedStream(shownConfig({ kind: 'stream', item: stream, live }) as typeof stream);
   return (
     <Inspector
       label={`Planned ${form.noun} ${label}`}
@@ -86,7 +89,9 @@ export function StreamPlan({ model, name, onClose }: StreamPlanProps) {
             fields={form.fields}
             first={form.first}
             implied={form.implied}
+            kind="stream"
             item={stream}
+            live={live}
             check={(next) => form.check(next, streams.toSpliced(at, 1))}
             onPatch={(patch) => edit('streams', at, form.complete(stream, patch))}
           >
@@ -150,7 +155,9 @@ export function ConsumerPlan({ model, stream, name, onClose }: ConsumerPlanProps
   const consumer = consumers[at];
   const parent = model.design.streams.find((planned) => planned.name === stream) ?? { name: stream, subjects: ['>'] };
   const others = consumers.filter((other) => other.stream === stream && other !== consumer);
-  const read = consumer && readPlannedConsumer(consumer);
+  const live = useLiveConfig(stream, name, model.live.has(stream));
+  const read =
+    consumer && readPlannedConsumer(shownConfig({ kind: 'consumer', item: consumer, live }) as typeof consumer);
   return (
     <Inspector
       label={`Planned consumer ${name}`}
@@ -189,7 +196,9 @@ export function ConsumerPlan({ model, stream, name, onClose }: ConsumerPlanProps
           <PlanFields
             fields={CONSUMER_FIELDS}
             first={[consumer.filter_subject ? 'filter_subject' : 'filter_subjects', ...CONSUMER_FIRST]}
+            kind="consumer"
             item={consumer}
+            live={live}
             check={(next) => consumerProblems(next, parent, others)}
             onPatch={(patch) => edit('consumers', at, patch)}
           >

@@ -1,6 +1,6 @@
 import { PLACEHOLDER_TYPES, type Placeholder } from '#features/design/model/document.ts';
-import { replaceItems } from '#features/design/model/edit/change.ts';
 import { updateItem } from '#features/design/model/edit/items.ts';
+import { renamePlaceholder } from '#features/design/model/move/branches.ts';
 import { distinctOf, sampleValue } from '#features/design/model/placeholder.ts';
 import { placeholderNames } from '#features/design/model/tokens.ts';
 import { patternFault } from '#features/message/model/token-pattern.ts';
@@ -160,32 +160,8 @@ function rename(from: string, to: string): string | null {
   const { history, renameChosen } = useDesign.getState();
   if (!history || from === to) return null;
   if (!/^[^{}.\s*>]+$/.test(to)) return 'Enter a name without braces, dots, spaces, * and >.';
-  const { placeholders, subjects } = history.design;
+  const { placeholders } = history.design;
   if (placeholders.some((placeholder) => placeholder.name === to)) return `A placeholder {${to}} already exists.`;
-  const renamed = new Map(
-    subjects.flatMap((subject, at) =>
-      placeholderNames(subject.subject).includes(from)
-        ? [[at, { ...subject, subject: renamedIn(subject.subject, from, to) }] as const]
-        : [],
-    ),
-  );
-  const at = placeholders.findIndex((placeholder) => placeholder.name === from);
-  renameChosen(
-    {
-      title: `Rename {${from}} to {${to}}`,
-      steps: [
-        ...updateItem(history.design, 'placeholders', at, { name: to }).steps,
-        ...replaceItems('subjects', renamed),
-      ],
-    },
-    to,
-  );
+  renameChosen(renamePlaceholder(history.design, from, to), to);
   return null;
-}
-
-function renamedIn(subject: string, from: string, to: string): string {
-  return subject
-    .split('.')
-    .map((token) => (token === `{${from}}` ? `{${to}}` : token))
-    .join('.');
 }

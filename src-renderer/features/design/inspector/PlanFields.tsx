@@ -8,6 +8,7 @@ import { Section } from '#renderer/ui/Inspector.tsx';
 import { showConfig } from './config-text.ts';
 import type { AnyField } from './ConfigValue.tsx';
 import styles from './inspector.module.css';
+import { shownConfig } from './plan-patch.ts';
 import { usePlanDraft, type PlanDraftSource } from './use-plan-draft.ts';
 
 interface PlanFieldsProps<Item extends Configured> extends PlanDraftSource<Item> {
@@ -33,7 +34,7 @@ export function PlanFields<Item extends Configured>({
   const [showsAll, setShowsAll] = useState(false);
   const { draft, handlers } = usePlanDraft(source);
   const isNotable = (field: AnyField) =>
-    (isChanged(field, item) && !implied.includes(field.name)) ||
+    (isChanged(field, draft.config) && !implied.includes(field.name)) ||
     elsewhere(item, field) !== '' ||
     draft.problems.some((problem) => problem.field === field.name);
   // Keep showing a row once it has been shown. Otherwise it would disappear, and lose the focus, when the user empties
@@ -52,6 +53,9 @@ export function PlanFields<Item extends Configured>({
         {shown.map((field) => (
           <div key={field.name}>
             <Row field={field} draft={draft} />
+            {item[field.name] === undefined && field.name in shownConfig(source) && (
+              <p className={styles.environments}>The design leaves this out, so the cluster keeps its value.</p>
+            )}
             {elsewhere(item, field) !== '' && <p className={styles.environments}>{elsewhere(item, field)}</p>}
           </div>
         ))}

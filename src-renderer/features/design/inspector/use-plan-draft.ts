@@ -2,7 +2,6 @@ import { useState, type KeyboardEvent } from 'react';
 import { checkSubject } from '#basics/subject/subject.ts';
 import { withPatch } from '#features/design/model/edit/items.ts';
 import {
-  isChanged,
   openProblems,
   problemId,
   type Config,
@@ -11,8 +10,9 @@ import {
 } from '#renderer/features/config/index.ts';
 import { useTypedText } from '#renderer/ui/typed-text.ts';
 import type { AnyField } from './ConfigValue.tsx';
+import { planPatch, shownConfig, type Planned } from './plan-patch.ts';
 
-export interface PlanDraftSource<Item extends Config> {
+export interface PlanDraftSource<Item extends Config> extends Planned {
   fields: readonly AnyField[];
   item: Item;
   check: (item: Item) => readonly FormProblem[];
@@ -29,20 +29,17 @@ const NONE: ReadonlySet<string> = new Set();
  *
  * @returns the draft for the rows, and the handlers for the element around them
  */
-export function usePlanDraft<Item extends Config>({ fields, item, check, onPatch }: PlanDraftSource<Item>) {
+export function usePlanDraft<Item extends Config>({ fields, kind, item, live, check, onPatch }: PlanDraftSource<Item>) {
   const [typed, setTyped] = useState<Config>({});
   const [unreadable, setUnreadable] = useState<Readonly<Record<string, string>>>({});
   const [kept, setKept] = useState(NONE);
-  const config = withPatch(item, typed as Partial<Item>);
+  const config = withPatch(shownConfig({ kind, item, live }) as Item, typed as Partial<Item>);
   const checked = check(config).map((problem) => ({ ...problem, field: fieldOf(problem.field) }));
 
   const apply = (patch: Config) => {
     setTyped((now) => without(now, patch));
-    const edits = fields
-      .filter(({ name }) => name in patch && JSON.stringify(patch[name]) !== JSON.stringify(item[name]))
-      .map((field) => [field.name, isBlank(field, patch[field.name]) ? undefined : patch[field.name]] as const)
-      .filter(([name, value]) => value !== item[name]);
-    if (edits.length > 0) onPatch(Object.fromEntries(edits));
+    const edits = planPatch(fields, { kind, item, live }, patch);
+    if (Object.keys(edits).length > 0) onPatch(edits);
   };
   const applyTyped = () => {
     const isReadable = ({ name, unit }: AnyField) =>
@@ -84,15 +81,6 @@ export function usePlanDraft<Item extends Config>({ fields, item, check, onPatch
     }
   };
   return { draft, handlers: { onBlur: applyTyped, onKeyDown } };
-}
-
-/**
- * Whether a field should be left out of the design. That is the case if its value is empty (such as '', 0 or `false`)
- * and equals the server's default.
- */
-function isBlank(field: AnyField, value: unknown): boolean {
-  const isChosen = typeof value === 'number' ? value > 0 : typeof value === 'string' && value !== '';
-  return !isChosen && value !== true && !isChanged(field, { [field.name]: value });
 }
 
 function fieldOf(path: string): string {

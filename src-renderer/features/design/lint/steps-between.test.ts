@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { emptyDesign, type Design } from '#features/design/model/document.ts';
-import { renameToken } from '#features/design/model/edit/branches.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
+import { renameToken } from '#features/design/model/move/branches.ts';
 import { stepsBetween } from './steps-between.ts';
 
 const shop: Design = {

@@ -1,4 +1,5 @@
 import { useState, type ReactNode } from 'react';
+import { lastOf, parentOf } from '#features/design/model/edit/branches.ts';
 import type { TokenNode } from '#features/design/model/tree/token-tree.ts';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
@@ -7,7 +8,7 @@ import { Input } from '#renderer/ui/Input.tsx';
 import { FormFoot } from '../parts/FormFoot.tsx';
 import { SubjectText } from '../parts/SubjectText.tsx';
 import type { DesignModel } from '../view/design-model.ts';
-import { besides, insertBefore, lastOf, merge, moveUnder, parentOf, splitOff } from './branch-edits.ts';
+import { besides, insertBefore, merge, moveUnder, splitOff } from './branch-edits.ts';
 import styles from './BranchDialogs.module.css';
 
 interface FrameProps {

@@ -1,4 +1,5 @@
 import { memo, useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { lastOf, parentOf } from '#features/design/model/edit/branches.ts';
 import type { TokenNode } from '#features/design/model/tree/token-tree.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { announce } from '#renderer/ui/announcer.ts';
@@ -6,7 +7,7 @@ import { counted } from '#renderer/ui/figures.ts';
 import { FloatingMenu } from '#renderer/ui/FloatingMenu.tsx';
 import { useDesign } from '../document/design-state.ts';
 import { formatType, type DesignModel } from '../view/design-model.ts';
-import { copyUnder, duplicate, lastOf, moveUnder, parentOf, removeBranches, renameBranch } from './branch-edits.ts';
+import { copyUnder, duplicate, moveUnder, removeBranches, renameBranch } from './branch-edits.ts';
 import { branchMenu, pasteUnder, showRefusal } from './branch-menu.tsx';
 import { MoveDialog } from './BranchDialogs.tsx';
 import { chainOf } from './chain-of.ts';

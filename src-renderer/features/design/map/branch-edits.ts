@@ -1,33 +1,38 @@
 import type { Design, PlannedSubject } from '#features/design/model/document.ts';
 import {
   duplicateBranch,
-  insertToken,
-  mergeBranches,
-  moveBranch,
+  join,
+  lastOf,
+  parentOf,
   removeBranch,
-  removeToken,
-  renameToken,
-  splitBranch,
   spreadPlaceholder,
 } from '#features/design/model/edit/branches.ts';
 import type { Change } from '#features/design/model/edit/change.ts';
-import { addSubjects } from '#features/design/model/edit/items.ts';
+import { addSubjects, removeSubjects } from '#features/design/model/edit/items.ts';
+import {
+  insertToken,
+  mergeBranches,
+  moveBranch,
+  removeToken,
+  renameToken,
+  splitBranch,
+} from '#features/design/model/move/branches.ts';
+import type { Move } from '#features/design/model/move/move-subjects.ts';
 import { checkPlannedSubject } from '#features/design/model/tokens.ts';
-import type { TokenNode } from '#features/design/model/tree/token-tree.ts';
-import { announce } from '#renderer/ui/announcer.ts';
+import { isInBranch, type TokenNode } from '#features/design/model/tree/token-tree.ts';
 import { useDesign } from '../document/design-state.ts';
+import { makeMove } from '../document/moves.ts';
 
 /*
  * Applies a change to the design, selects the branch at the path `choose`, and announces the change to screen readers.
  * Returns `null` on success, or an error message if the change has no effect.
  */
 
-function doing(change: Change, choose: string | null): string | null {
-  const state = useDesign.getState();
+function doing(change: Change | Move, choose: string | null): string | null {
   if (change.steps.length === 0) return 'This changes nothing.';
-  state.change(change);
-  if (choose !== null) state.choose({ kind: 'branch', path: choose });
-  announce(change.title);
+  makeMove({ sideEffects: [], ...change }, () => {
+    if (choose !== null) useDesign.getState().choose({ kind: 'branch', path: choose });
+  });
   return null;
 }
 
@@ -79,16 +84,10 @@ export function removeBranches(paths: readonly string[], next: string | null): s
   return withDesign((design) => {
     const tops = paths.filter((path) => !paths.some((other) => path.startsWith(`${other}.`)));
     if (tops.length === 1) return doing(removeBranch(design, tops[0]!), next);
-    let left = design;
-    const gone = new Set<number>();
-    for (const path of tops) {
-      for (const [at, { subject }] of left.subjects.entries()) {
-        if (subject === path || subject.startsWith(`${path}.`)) gone.add(at);
-      }
-    }
-    left = { ...design, subjects: design.subjects.filter((_, at) => !gone.has(at)) };
-    const step = { list: 'subjects' as const, at: 0, remove: design.subjects.length, insert: left.subjects };
-    return doing({ title: `Remove ${tops.length} branches`, steps: [step] }, next);
+    const gone = design.subjects.flatMap(({ subject }, at) =>
+      tops.some((path) => isInBranch(subject, path)) ? at : [],
+    );
+    return doing({ ...removeSubjects(design, gone), title: `Remove ${tops.length} branches` }, next);
   });
 }
 
@@ -152,18 +151,6 @@ export function addSubject(subjects: readonly string[], fields: Omit<PlannedSubj
 /** Returns the siblings of a branch, with which it could be merged. */
 export function besides(node: TokenNode, roots: readonly TokenNode[]): readonly TokenNode[] {
   return (node.parent?.children ?? roots).filter((other) => other !== node);
-}
-
-export function parentOf(path: string): string {
-  return path.includes('.') ? path.slice(0, path.lastIndexOf('.')) : '';
-}
-
-export function lastOf(path: string): string {
-  return path.slice(path.lastIndexOf('.') + 1);
-}
-
-export function join(parent: string, token: string): string {
-  return parent === '' ? token : `${parent}.${token}`;
 }
 
 /** Returns the first unused variant of a token: `created` -> `created-2`, `{region}` -> `{region2}`. */

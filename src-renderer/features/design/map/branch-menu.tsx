@@ -1,3 +1,4 @@
+import { lastOf } from '#features/design/model/edit/branches.ts';
 import { shownKeys } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import type { MenuEntry, MenuGroup } from '#renderer/ui/Menu.tsx';
@@ -5,7 +6,7 @@ import { toast } from '#renderer/ui/toasts.ts';
 import { showAdvice } from '../advice/advice-branch.ts';
 import { useDesign } from '../document/design-state.ts';
 import type { DesignModel } from '../view/design-model.ts';
-import { copyUnder, duplicate, lastOf, moveUnder, removeBranches, spread, takeOut } from './branch-edits.ts';
+import { copyUnder, duplicate, moveUnder, removeBranches, spread, takeOut } from './branch-edits.ts';
 import { InsertDialog, MergeDialog, MoveDialog, SplitDialog } from './BranchDialogs.tsx';
 import { useMapView } from './map-view-state.ts';
 

@@ -16,7 +16,8 @@ export interface MapMeasures {
 /** The maximum number of characters of a stream's name that its column shows. */
 export const MAX_LANE_NAME = 22;
 
-const MIN_HEAD = 44;
+/** The toolbar lies above the titles of the columns. */
+const MIN_HEAD = 56;
 /** The height in px that each character adds to the slanted name of a stream. */
 const RISE = 4.5;
 /** The space after the last stream's column, into which that stream's slanted name extends. */

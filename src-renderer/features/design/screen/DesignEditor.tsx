@@ -14,6 +14,7 @@ import { AuditView } from '../audit/AuditView.tsx';
 import { DESIGNS_PATH, type View } from '../designer-path.ts';
 import { useDesign } from '../document/design-state.ts';
 import { DocumentMenu } from '../document/DocumentMenu.tsx';
+import { MoveQuestion } from '../document/MoveQuestion.tsx';
 import { SavingNote } from '../document/SavingNote.tsx';
 import { useOpenDesign, type Opening } from '../document/use-open-design.ts';
 import { DesignInspector } from '../inspector/DesignInspector.tsx';
@@ -90,6 +91,7 @@ function OpenDesign({ id, view, design }: DesignEditorProps & { design: DesignMo
       </div>
       {isInspectorOpen && chosen && !WIDE.has(view) && <DesignInspector model={model} chosen={chosen} />}
       {isInspectorOpen && !chosen && view === 'system' && isDocked && <Slot name="inspector.guide" design={design} />}
+      <MoveQuestion />
       <Slot name="designer.open" key={id} id={id} design={design} />
     </div>
   );

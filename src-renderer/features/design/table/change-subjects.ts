@@ -1,7 +1,11 @@
 import type { PlannedSubject } from '#features/design/model/document.ts';
-import { replaceItems, type EditStep } from '#features/design/model/edit/change.ts';
-import { addSubjects } from '#features/design/model/edit/items.ts';
+import { replaceItems } from '#features/design/model/edit/change.ts';
+import { addSubjects, withPatch } from '#features/design/model/edit/items.ts';
+import { aligned, nameOf, type RenamedToken } from '#features/design/model/move/follow-subjects.ts';
+import { moveSubjects } from '#features/design/model/move/move-subjects.ts';
+import { applied } from '#features/design/model/wiring/make-offer.ts';
 import { useDesign } from '../document/design-state.ts';
+import { makeMove } from '../document/moves.ts';
 
 /**
  * Applies a patch to each subject in `changes`, keyed by index, and adds the subjects in `added`. All of that is one
@@ -11,28 +15,27 @@ export function changeSubjects(
   changes: ReadonlyMap<number, Partial<PlannedSubject>>,
   added: readonly PlannedSubject[],
 ): string | null {
-  const state = useDesign.getState();
-  const design = state.history?.design;
+  const design = useDesign.getState().history?.design;
   if (!design) return 'No design is open.';
-  const next = new Map<number, PlannedSubject>();
-  for (const [place, patch] of changes) {
-    const item = design.subjects[place];
+  const [next, renames] = [new Map<number, PlannedSubject>(), new Map<string, RenamedToken[]>()];
+  for (const [at, { subject, ...fields }] of changes) {
+    const item = design.subjects[at];
     if (!item) continue;
-    const made: PlannedSubject = { ...item, ...patch };
-    for (const key of Object.keys(patch)) if (made[key] === undefined) delete made[key];
-    next.set(place, made);
+    next.set(at, withPatch(item, fields));
+    if (subject !== undefined && subject !== item.subject) renames.set(item.subject, aligned(item.subject, subject));
   }
-  const names = new Set<string>();
-  for (const [place, item] of design.subjects.entries()) {
-    const { subject } = next.get(place) ?? item;
-    if (names.has(subject) && changes.get(place)?.subject !== undefined) return `The design already has ${subject}.`;
-    names.add(subject);
+  const names = new Set(design.subjects.flatMap(({ subject }) => (renames.has(subject) ? [] : subject)));
+  for (const tokens of renames.values()) {
+    const name = nameOf(tokens) ?? '';
+    if (names.has(name)) return `The design already has ${name}.`;
+    names.add(name);
   }
-  const steps: EditStep[] = [...replaceItems('subjects', next)];
-  steps.push(...addSubjects(design, added).steps);
-  if (steps.length === 0) return null;
-  const count = next.size + added.length;
+  const steps = replaceItems('subjects', next);
+  const move = renames.size === 0 ? null : moveSubjects(applied(design, { steps }), renames, '');
+  steps.push(...(move?.steps ?? []));
+  steps.push(...addSubjects(applied(design, { steps }), added).steps);
   const only = next.size === 1 && added.length === 0 ? [...next.values()][0]?.subject : undefined;
-  state.change({ title: `Change ${only ?? `${count} subjects`}`, steps });
+  const title = `Change ${only ?? `${next.size + added.length} subjects`}`;
+  if (steps.length > 0) makeMove({ title, steps, sideEffects: move?.sideEffects ?? [] });
   return null;
 }

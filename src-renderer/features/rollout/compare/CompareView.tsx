@@ -3,7 +3,7 @@ import type { ErrorData } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { environmentNames, environmentOn } from '#features/design/model/environment.ts';
-import { endedSubjects } from '#features/rollout/model/apply/ended-subjects.ts';
+import { endedSubjects, formatEnded } from '#features/rollout/model/apply/ended-subjects.ts';
 import { stepsToConfirm } from '#features/rollout/model/apply/permanent-steps.ts';
 import type { ApplyReport, DesignStep } from '#features/rollout/model/reports.ts';
 import { matches, shownKeys } from '#renderer/actions/index.ts';
@@ -165,7 +165,7 @@ export function CompareView({ id }: { id: string }) {
               <h2>
                 {steps.length > 0
                   ? `${counted(steps.length, 'step')} to apply`
-                  : comparison.mappedAway.length > 0
+                  : comparison.mappedAway.length > 0 || comparison.differences.some(({ skipped }) => skipped)
                     ? 'There is nothing to apply'
                     : 'The cluster matches the plan'}
               </h2>
@@ -190,7 +190,7 @@ export function CompareView({ id }: { id: string }) {
             {ended.length > 0 && (
               <Note
                 kind="late"
-                title={`After this, no stream stores ${ended.map((subject) => subject.subject).join(', ')}`}
+                title={`After this, no stream stores ${ended.map(formatEnded).join('; ')}`}
                 actions={
                   renamed && (
                     <Button size="sm" onPress={() => navigate(pathOfTab('rename', renamed.subject, renamed.now ?? ''))}>

@@ -1,9 +1,9 @@
 import { subjectsCollide } from '#basics/subject/subject.ts';
-import { tokensOf } from '#basics/subject/tokens.ts';
 import { describeTransformProblem, parseTransform } from '#basics/subject/transform/transform.ts';
 import type { Subject } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { boxesOf } from '#features/design/model/wiring/boxes.ts';
+import { destinationOf } from '#features/design/model/wiring/destination.ts';
 import { only, refuse, serverRefuses } from '#features/design/model/wiring/make-offer.ts';
 import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
 
@@ -34,24 +34,4 @@ export function mapSubject(canvas: Canvas, from: Subject, to: Subject): OffersOr
   return only(canvas, 'Map to this subject', `turn each message of ${from.name} into ${to.name}`, () => ({
     design: { ...design, mappings: [...design.mappings, { subject: source, to: [{ subject: destination }] }] },
   }));
-}
-
-/**
- * Returns the destination for a mapping between two planned subjects. Each placeholder of `to` is filled from the
- * placeholder of `from` with the same name, or else from the next unused placeholder of `from`. `null` if `from` has
- * too few placeholders.
- */
-export function destinationOf(from: string, to: string): string | null {
-  const isWild = ({ is }: { is: string }): boolean => is === 'placeholder' || is === 'any';
-  const wild = tokensOf(from).filter(isWild);
-  const tokens = tokensOf(to);
-  const isNamed = (text: string): boolean => text !== '*' && tokens.some((token) => token.text === text);
-  const spare = [...wild.keys()].filter((at) => !isNamed(wild[at]?.text ?? ''));
-  const written = tokens.map((token) => {
-    if (!isWild(token)) return token.text;
-    const named = token.is === 'any' ? -1 : wild.findIndex(({ text }) => text === token.text);
-    const at = named < 0 ? spare.shift() : named;
-    return at === undefined ? null : `{{wildcard(${at + 1})}}`;
-  });
-  return written.includes(null) ? null : written.join('.');
 }

@@ -1,6 +1,7 @@
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import { narrowPatterns } from '#features/design/model/advice/stream-patterns.ts';
 import { consumerFilters, subscriberName, type Design, type PlannedStream } from '#features/design/model/document.ts';
+import { followOnMap } from '#features/design/model/edit/follow-on-map.ts';
 import { removeItem, withPatch } from '#features/design/model/edit/items.ts';
 import { withService, withUses } from '#features/design/model/edit/service-uses.ts';
 import {
@@ -26,7 +27,7 @@ import { boxesOf, type Boxes } from '#features/design/model/wiring/boxes.ts';
 import { applied, withSubjects, type Draft } from '#features/design/model/wiring/make-offer.ts';
 import type { Canvas } from '#features/design/model/wiring/offer.ts';
 import { withFilters } from '#features/design/model/wiring/patterns.ts';
-import { followOnMap, followService } from '../references.ts';
+import { followService } from '../references.ts';
 
 /**
  * Removes boxes and lines from a design. A stream or consumer that loses its last line is removed too, because a stream

@@ -2,9 +2,9 @@ import type { Design, PlannedService } from '#features/design/model/document.ts'
 import type { Input } from '#features/design/model/system/inputs.ts';
 import { kindAndName, systemOf, type ElementId, type Subject } from '#features/design/model/system/system.ts';
 import { boxesOf, isSubjects, type Box } from '#features/design/model/wiring/boxes.ts';
+import { checkAssets } from '#features/design/model/wiring/check-assets.ts';
 import { namesOf, only, refuse, settle } from '#features/design/model/wiring/make-offer.ts';
 import type { Canvas, Line, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
-import { checkAssets } from './check-assets.ts';
 import { describeLine, linesOf } from './lines.ts';
 import { Removal } from './removal.ts';
 

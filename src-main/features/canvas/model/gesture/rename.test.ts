@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { renameToken } from '#features/design/model/edit/branches.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { lintDesign } from '#features/design/model/lint/lint-session.ts';
+import { renameToken } from '#features/design/model/move/branches.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { printDesign } from '#features/design/model/text/print.ts';

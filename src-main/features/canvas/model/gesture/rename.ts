@@ -1,8 +1,9 @@
 import { checkBucketName } from '#features/bucket/model/bucket-name.ts';
 import { consumerName, streamSubjects, type Design } from '#features/design/model/document.ts';
-import { renameToken } from '#features/design/model/edit/branches.ts';
+import { followOnMap } from '#features/design/model/edit/follow-on-map.ts';
 import { renameConsumer, renameRole, renameStream } from '#features/design/model/edit/rename-item.ts';
 import { consumerErrors, streamErrors } from '#features/design/model/lint/config-rules.ts';
+import { renameToken } from '#features/design/model/move/branches.ts';
 import { consumerPath } from '#features/design/model/system/consumer-readers.ts';
 import type { ElementId, Store } from '#features/design/model/system/system.ts';
 import { chosenSubjects, withStream } from '#features/design/model/wiring/assets.ts';
@@ -18,7 +19,7 @@ import {
 } from '#features/design/model/wiring/make-offer.ts';
 import { consumerNameFor, freeConsumerName } from '#features/design/model/wiring/new-items.ts';
 import type { Canvas, OffersOrRefusal } from '#features/design/model/wiring/offer.ts';
-import { followOnMap, followService } from '../references.ts';
+import { followService } from '../references.ts';
 import { renameSubjectsBox } from './rename-subjects.ts';
 
 /**

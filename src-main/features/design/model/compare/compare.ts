@@ -13,6 +13,7 @@ import {
   type PlannedStream,
 } from '../document.ts';
 import { firstAccountOnly } from '../isolation/accounts.ts';
+import { describeLeftOut, leftOut, type AssetKind } from './left-out.ts';
 import { withoutServerFields, type LiveAssets } from './live.ts';
 
 export interface FieldDifference {
@@ -31,8 +32,10 @@ export interface Difference {
   name: string;
   state: 'plan-only' | 'live-only' | 'differs' | 'same' | 'silent';
   fields: FieldDifference[];
-  /** A field of the design that was not compared, and why. */
+  /** What was not compared, and why. */
   skipped?: string | undefined;
+  /** The values that an apply keeps, because the design leaves them out. */
+  kept?: Record<string, unknown> | undefined;
 }
 
 /**
@@ -67,9 +70,10 @@ function compareStreams(design: Design, live: LiveAssets): Difference[] {
       return { kind: 'stream', name: stream.name, state: isSilent ? 'silent' : 'plan-only', fields: [] };
     }
     const fields = streamDifferences(withFittingWindow(stream, other), other, live.messages[stream.name] ?? null);
-    const skipped = isWindowDropped(stream, other) && {
-      skipped: 'duplicate_window, which a server can drop from a mirror. This one has none',
-    };
+    const dropped = isWindowDropped(stream, other)
+      ? ['duplicate_window, which a server can drop from a mirror. This one has none']
+      : [];
+    const skipped = notCompared('stream', withFittingWindow(stream, other), other, dropped);
     return { kind: 'stream', name: stream.name, state: fields.length === 0 ? 'same' : 'differs', fields, ...skipped };
   });
   const others = [...there.keys(), ...live.silent]
@@ -89,7 +93,13 @@ function compareConsumers(design: Design, live: LiveAssets): Difference[] {
       return { kind: 'consumer', name: key(consumer), state: isSilent ? 'silent' : 'plan-only', fields: [] };
     }
     const fields = consumerDifferences(consumer, other);
-    return { kind: 'consumer', name: key(consumer), state: fields.length === 0 ? 'same' : 'differs', fields };
+    return {
+      kind: 'consumer',
+      name: key(consumer),
+      state: fields.length === 0 ? 'same' : 'differs',
+      fields,
+      ...notCompared('consumer', consumer, other),
+    };
   });
   const others = [...there]
     // Ignores ephemeral consumers, which exist only while their client does.
@@ -99,6 +109,28 @@ function compareConsumers(design: Design, live: LiveAssets): Difference[] {
     )
     .map(([name]): Difference => ({ kind: 'consumer', name, state: 'live-only', fields: [] }));
   return [...found, ...others];
+}
+
+function notCompared(
+  kind: AssetKind,
+  plan: Record<string, unknown>,
+  live: Record<string, unknown>,
+  others: string[] = [],
+): Pick<Difference, 'skipped' | 'kept'> {
+  const kept = leftOut(kind, plan, live);
+  const isKept = Object.keys(kept).length > 0;
+  const all = isKept ? [describeLeftOut(kind, kept), ...others] : others;
+  return { ...(all.length > 0 && { skipped: all.join(', and ') }), ...(isKept && { kept }) };
+}
+
+/** The design as an apply makes it true: with the values that it leaves to the cluster. */
+export function withKept(design: Design, differences: readonly Difference[]): Design {
+  const kept = new Map(differences.map(({ kind, name, kept: values }) => [`${kind} ${name}`, values]));
+  return {
+    ...design,
+    streams: design.streams.map((stream) => ({ ...stream, ...kept.get(`stream ${stream.name}`) })),
+    consumers: design.consumers.map((one) => ({ ...one, ...kept.get(`consumer ${one.stream}/${consumerName(one)}`) })),
+  };
 }
 
 function compareMappings(design: Design, live: LiveAssets): Difference[] {

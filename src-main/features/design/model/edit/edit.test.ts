@@ -2,18 +2,9 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import { emptyDesign, type Design } from '../document.ts';
+import { insertToken, mergeBranches, moveBranch, removeToken, renameToken, splitBranch } from '../move/branches.ts';
 import { subjectsUnder, tokenTreeOf } from '../tree/token-tree.ts';
-import {
-  duplicateBranch,
-  insertToken,
-  mergeBranches,
-  moveBranch,
-  removeBranch,
-  removeToken,
-  renameToken,
-  splitBranch,
-  spreadPlaceholder,
-} from './branches.ts';
+import { duplicateBranch, removeBranch, spreadPlaceholder } from './branches.ts';
 import { applyChange, changeBetween, type Change } from './change.ts';
 import { addItem, addSubjects, removeItem, removeSubjects, setField, updateItem, updateSubjects } from './items.ts';
 

@@ -2,7 +2,7 @@ import type { Design, DesignField, DesignList, ItemOf, PlannedConsumer, PlannedS
 import { replaceSubjects } from '../flow/edit-handlers.ts';
 import { consumerPath } from '../system/consumer-readers.ts';
 import { placeholderNames } from '../tokens.ts';
-import { addPlaceholder } from './branches.ts';
+import { addPlaceholder } from './add-placeholder.ts';
 import { replaceItems, type Change, type EditStep } from './change.ts';
 import { followUses } from './service-uses.ts';
 

@@ -123,7 +123,7 @@ function messageOf(planned: PlannedSubject, name: string): object {
   const isFit = example !== null && typeof example === 'object' && !Array.isArray(example);
   return {
     name,
-    contentType: 'application/json',
+    contentType: planned.content_type ?? 'application/json',
     payload,
     ...(isFit ? { examples: [{ payload: example }] } : { 'x-example': example }),
   };

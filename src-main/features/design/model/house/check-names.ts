@@ -1,6 +1,6 @@
 import { isSubset } from '#basics/subject/subject.ts';
 import { tokenOf } from '#basics/subject/tokens.ts';
-import type { RenamedToken } from '../edit/rename-subjects.ts';
+import type { RenamedToken } from '../move/follow-subjects.ts';
 import { toPattern } from '../tokens.ts';
 import { differences, fits, parseForm, type Difference, type FormToken } from './form.ts';
 import { formsOf, type HouseRules } from './house-rules.ts';

@@ -1,9 +1,9 @@
 import { formatCount } from '#basics/text/count.ts';
 import type { Design, PlannedSubject } from '../document.ts';
 import type { Change } from '../edit/change.ts';
-import { renameSubjects, type RenamedToken } from '../edit/rename-subjects.ts';
 import { HouseCheck, correctedName, type Breach } from '../house/check-names.ts';
 import type { HouseRules } from '../house/house-rules.ts';
+import { renameSubjects, type RenamedToken } from '../move/follow-subjects.ts';
 import type { Fix, RuleResult } from './violation.ts';
 
 const NONE: readonly Breach[] = [];

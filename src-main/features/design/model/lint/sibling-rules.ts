@@ -1,5 +1,5 @@
 import type { Design } from '../document.ts';
-import { mergeBranches } from '../edit/branches.ts';
+import { mergeBranches } from '../move/branches.ts';
 import { toPattern } from '../tokens.ts';
 import type { TokenNode, TokenTree } from '../tree/token-tree.ts';
 import { isGenericTop } from './subject-rules.ts';

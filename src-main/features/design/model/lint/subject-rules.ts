@@ -2,7 +2,7 @@ import { tokenOf } from '#basics/subject/tokens.ts';
 import { formatBytes } from '#basics/text/bytes.ts';
 import { formatCount } from '#basics/text/count.ts';
 import type { Placeholder, PlannedStream, PlannedSubject } from '../document.ts';
-import { addPlaceholder } from '../edit/branches.ts';
+import { addPlaceholder } from '../edit/add-placeholder.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { checkPlannedSubject } from '../tokens.ts';
 import { declare, leaveOutTolerant, widenStream } from './fixes.ts';
@@ -64,6 +64,11 @@ function checkTokens(
     const token = tokenOf(text);
     if (token.is === 'literal' && text.length > 1 && /[*>]|\{[^{}]*\}/.test(text)) {
       describe('partial-wildcard', `The server reads token ${at + 1} of ${subject}, ${text}, as a literal.`);
+    } else if (token.is === 'literal' && /[{}]/.test(text)) {
+      describe(
+        'partial-wildcard',
+        `Token ${at + 1} of ${subject}, ${text}, is no placeholder. That would be a name in braces, such as {id}.`,
+      );
     } else if (token.is === 'placeholder' && !context.placeholders.has(token.name)) {
       describe('unknown-placeholder', `${text} in ${subject} has no type.`, [
         {

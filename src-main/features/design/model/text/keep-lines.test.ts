@@ -2,7 +2,6 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { caseCount } from '#broker/testing/case-count.ts';
 import type { Design } from '../document.ts';
-import { renameToken } from '../edit/branches.ts';
 import { applyChange, type Change } from '../edit/change.ts';
 import {
   addItem,
@@ -13,6 +12,7 @@ import {
   updateItem,
   updateSubjects,
 } from '../edit/items.ts';
+import { renameToken } from '../move/branches.ts';
 import { printChanged, type DesignText } from './keep-lines.ts';
 import { parseDesign } from './parse.ts';
 import { printDesign, printDesignJson } from './print.ts';

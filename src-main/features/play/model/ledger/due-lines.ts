@@ -1,5 +1,5 @@
-import type { Stop } from '#features/canvas/model/message-routes.ts';
 import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
+import type { Stop } from '#features/design/model/system/message-routes.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { LossCause } from '../balance.ts';
 import type { Publication, PlanLine } from '../plan.ts';

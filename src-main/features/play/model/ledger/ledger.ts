@@ -1,5 +1,5 @@
 import { subjectMatches } from '#basics/subject/subject.ts';
-import { MessageRoutes, type Stop } from '#features/canvas/model/message-routes.ts';
+import { MessageRoutes, type Stop } from '#features/design/model/system/message-routes.ts';
 import type { ElementId } from '#features/design/model/system/system.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { LossCause } from '../balance.ts';

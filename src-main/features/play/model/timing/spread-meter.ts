@@ -10,6 +10,7 @@ export class SpreadMeter {
   #current = new LatencyHistogram();
   #previous = new LatencyHistogram();
   #turnedAt = -Infinity;
+  lastAt = -Infinity;
 
   get count(): number {
     return this.#whole.total;
@@ -21,6 +22,7 @@ export class SpreadMeter {
       this.#current.clear();
       this.#turnedAt = now;
     }
+    this.lastAt = now;
     this.#whole.add(ms);
     this.#current.add(ms);
   }

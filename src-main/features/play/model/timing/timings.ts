@@ -8,6 +8,8 @@ import { StageMeter } from './stage-meter.ts';
 
 /** A measured load that is this little above a whole number of instances is chance. */
 const TOLERANCE = 0.02;
+/** A reader that lets a message wait this long, and handles none meanwhile, has stalled. */
+const STALL_MS = 2_000;
 
 /** One attempt of a reader on a message. */
 export interface Attempt {
@@ -16,6 +18,12 @@ export interface Attempt {
   startedAt: number;
   origin: Origin | null;
   hasHandler: boolean;
+}
+
+interface Stall {
+  since: number;
+  /** The key of the publication that has caused the oldest waiting message. */
+  first: string | undefined;
 }
 
 class WayMeter {
@@ -103,34 +111,55 @@ export class Timings {
   }
 
   /** @param endedAt when the readers stopped for the final balance; `null` while they run */
-  read(knobsOf: (service: string) => Knobs | undefined, endedAt: number | null): Omit<PlayTimes, 'requests'> {
+  read(
+    knobsOf: (service: string) => Knobs | undefined,
+    now: number,
+    endedAt: number | null,
+  ): Omit<PlayTimes, 'requests'> {
     const isWhole = endedAt !== null;
+    const stalls = new Map(isWhole ? [] : this.#readLines.flatMap((line) => this.#stallOf(line, now)));
     const byService = Map.groupBy(this.#readLines, ({ line }) => line.readers[0] ?? '');
     const stages = [...byService].flatMap(([service, lines]) => {
       const knobs = knobsOf(service);
-      const instancesNeeded = this.#instancesFor(lines, knobs);
+      const instancesNeeded =
+        lines.some((line) => stalls.has(line)) || (!isWhole && knobs?.isRunning === false)
+          ? null
+          : this.#instancesFor(lines, knobs);
       return lines.map((tracked): Stage => {
         const { key: row, through, subjects, consumer } = tracked.line;
         const { waits, works, trend } = this.stageOf(tracked);
+        const stall = stalls.get(tracked);
         return {
           row,
           service,
           through,
           consumer: consumer ? `${consumer.stream}/${consumer.plannedName}` : null,
           subjects,
-          waitMs: waits.read(isWhole),
-          workMs: works.read(isWhole),
+          waitMs: stall ? null : waits.read(isWhole),
+          workMs: stall ? null : works.read(isWhole),
+          stalledMs: stall ? Math.round(now - stall.since) : null,
           ...trend,
           instances: knobs?.instances ?? 1,
           instancesNeeded,
         };
       });
     });
-    return { stages, ways: this.#readWays(isWhole), limits: this.#readLimits(endedAt) };
+    return { stages, ways: this.#readWays(isWhole, [...stalls.values()], now), limits: this.#readLimits(endedAt) };
   }
 
   get #readLines(): LineLedger[] {
     return [...this.#ledger.lines.values()].filter(({ isRemoved, line }) => !isRemoved && line.readers.length > 0);
+  }
+
+  #stallOf(line: LineLedger, now: number): [LineLedger, Stall][] {
+    const [oldest] = line.waiting;
+    const { inWork, works } = this.stageOf(line);
+    // The ledger does not see when a user's program begins its work.
+    if (oldest === undefined || inWork > 0 || line.hasOwnReader) return [];
+    const since = oldest[1].expectedAt;
+    return now - Math.max(since, works.lastAt) < STALL_MS
+      ? []
+      : [[line, { since, first: this.originOf(...oldest)?.first.key }]];
   }
 
   #instancesFor(lines: readonly LineLedger[], knobs: Knobs | undefined): number | null {
@@ -149,9 +178,19 @@ export class Timings {
     return room <= 0 ? null : Math.max(1, Math.ceil((shared / room) * (1 - TOLERANCE)));
   }
 
-  #readWays(isWhole: boolean): Way[] {
+  /** Leaves out the ways on which nothing has arrived since one of their messages got stuck. */
+  #readWays(isWhole: boolean, stalls: readonly Stall[], now: number): Way[] {
     const ways = this.#ledger.publications.records.flatMap(({ publication: { key, name: subject, service: from } }) =>
       [...(this.#ways.get(key) ?? [])].flatMap(([to, { totals, waits, works, waitsAt, isChain }]): Way[] => {
+        if (
+          stalls.some(
+            ({ first, since }) =>
+              first === key &&
+              totals.lastAt < since + Number(totals.read(false)?.p99) &&
+              now - totals.lastAt > STALL_MS,
+          )
+        )
+          return [];
         const [totalMs, waitMs, workMs] = [totals.read(isWhole), waits.read(isWhole), works.read(isWhole)];
         const row = [...waitsAt].toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? '';
         return totalMs && waitMs && workMs

@@ -281,7 +281,7 @@ export class Player implements Requests {
       schedule,
       standIns,
       times: {
-        ...this.#timings.read((service) => standIns.get(service)?.knobs, this.#endedAt),
+        ...this.#timings.read((service) => standIns.get(service)?.knobs, performance.now(), this.#endedAt),
         requests: sender.requests.read(this.#endedAt !== null),
       },
       watchOf: (stream) => this.#watchOf(stream),

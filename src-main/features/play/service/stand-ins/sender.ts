@@ -1,6 +1,6 @@
 import { headers as createHeaders, type Msg, type NatsConnection } from '@nats-io/nats-core';
 import { AckGaps, Outbox, readAnswer, type Ended } from '#broker/cluster/load/index.ts';
-import type { Stop } from '#features/canvas/model/message-routes.ts';
+import type { Stop } from '#features/design/model/system/message-routes.ts';
 import type { PublishError } from '../../model/explain-loss.ts';
 import type { Counter } from '../../model/ledger/flow-meter.ts';
 import type { Ledger } from '../../model/ledger/ledger.ts';

@@ -163,9 +163,11 @@ test('names subjects that no stream stores after an apply, and what they are cal
     return endedSubjects(next, compareWithLive(next, live));
   };
 
-  expect(ended([{ name: 'A', subjects: ['shop.a.>', 'x.>'] }])).toEqual([{ subject: 'a.>', now: 'shop.a.>' }]);
-  expect(ended([{ name: 'A', subjects: ['a.>'] }])).toEqual([{ subject: 'x.>', now: null }]);
-  expect(ended([{ name: 'A', subjects: ['a.b', 'x.>'] }])).toEqual([]);
+  expect(ended([{ name: 'A', subjects: ['shop.a.>', 'x.>'] }])).toEqual([
+    { subject: 'a.>', now: 'shop.a.>', except: [] },
+  ]);
+  expect(ended([{ name: 'A', subjects: ['a.>'] }])).toEqual([{ subject: 'x.>', now: null, except: [] }]);
+  expect(ended([{ name: 'A', subjects: ['a.b', 'x.>'] }])).toEqual([{ subject: 'a.>', now: null, except: ['a.b'] }]);
   const renamed = planApply(design({ streams: [{ name: 'A', subjects: ['shop.a.>', 'x.>'] }] }), live, new Set());
   expect(renamed.map((step) => step.title)).toEqual(['Update A: subjects']);
 });

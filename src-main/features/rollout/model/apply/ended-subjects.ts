@@ -1,4 +1,5 @@
-import { subjectsCollide } from '#basics/subject/subject.ts';
+import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
+import { formatFew } from '#basics/text/count.ts';
 import type { Difference } from '#features/design/model/compare/compare.ts';
 import { streamSubjects, type Design } from '#features/design/model/document.ts';
 
@@ -10,6 +11,8 @@ export interface EndedSubject {
    * suggests a rename.
    */
   now: string | null;
+  /** The narrower subjects that are still stored. */
+  except: string[];
 }
 
 /** The subjects that an apply stops storing. Applications that still publish on them would lose messages. */
@@ -19,9 +22,17 @@ export function endedSubjects(design: Design, differences: readonly Difference[]
     const changed = fields.find(({ field }) => field === 'subjects');
     if (kind !== 'stream' || state !== 'differs' || changed === undefined) return [];
     const [before, after] = [changed.live, changed.plan].map((list) => (Array.isArray(list) ? list.map(String) : []));
-    const ended = (before ?? []).filter((subject) => !planned.some((other) => subjectsCollide(other, subject)));
+    const ended = (before ?? []).filter((subject) => !planned.some((other) => isSubset(subject, other)));
     const added = (after ?? []).filter((subject) => before?.includes(subject) !== true);
     const now = ended.length === 1 && added.length === 1 ? (added[0] ?? null) : null;
-    return ended.map((subject) => ({ subject, now }));
+    return ended.map((subject) => {
+      const except = planned.filter((other) => subjectsCollide(other, subject));
+      return { subject, now: except.length === 0 ? now : null, except };
+    });
   });
+}
+
+/** Such as "orders.>, except orders.placed". */
+export function formatEnded({ subject, except }: EndedSubject): string {
+  return except.length === 0 ? subject : `${subject}, except ${formatFew(except)}`;
 }

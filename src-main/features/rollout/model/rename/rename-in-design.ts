@@ -1,7 +1,7 @@
 import { isSubset } from '#basics/subject/subject.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { applyChange, changeBetween, type Change } from '#features/design/model/edit/change.ts';
-import { renameSubjects, type RenamedToken } from '#features/design/model/edit/rename-subjects.ts';
+import { renameSubjects, type RenamedToken } from '#features/design/model/move/follow-subjects.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { withNewNamesIn, type FollowedNames } from './follow-renames.ts';
 import type { Renaming } from './renaming.ts';

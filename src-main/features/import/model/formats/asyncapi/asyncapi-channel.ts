@@ -58,6 +58,8 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
   const message = Array.isArray(given['oneOf']) ? resolve(root, given['oneOf'][0]) : given;
   if (message !== given && ['payload', 'examples', 'x-example'].some((field) => field in given))
     onLoss('beside-one-of');
+  const type = text(message['contentType']) ?? text(root['defaultContentType']) ?? 'application/json';
+  if (type !== 'application/json') planned.content_type ??= type;
   const earlier = planned.schema;
   const payload = jsonSchemaOf(message, root, onLoss);
   const ref = text(fields(payload)['$ref']);

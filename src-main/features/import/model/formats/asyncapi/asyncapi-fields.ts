@@ -88,7 +88,6 @@ export function usedFields(isVersion2: boolean): string[] {
 export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf): Remark[] {
   // Do not report an ignored field if its value is what Jetlab's own export writes, because the design then loses
   // nothing.
-  const isJson = !/"(?:defaultContentType|contentType)":"(?!application\/json")/.test(JSON.stringify(root));
   const messages = Object.entries(fields(fields(root['components'])['messages']));
   const areNamedById = messages.every(([id, message]) => id === (fields(message)['name'] ?? id));
   const areIdsDerived = Object.keys(fields(root['operations'])).every((id) => /\.(?:send|receive)\./.test(id));
@@ -96,9 +95,8 @@ export function ignoredFields(root: Fields, isVersion2: boolean, lineOf: LineOf)
   const isOwn = OWN_PARTS in root;
   const replies = Object.values(fields(root['operations'])).flatMap((operation) => fields(operation)['reply'] ?? []);
   const implied = [
-    ...(isJson ? CONTENT_TYPES : []),
-    // The export writes it for each channel whose `x-kind` is a request.
-    ...(isOwn && replies.every((reply) => isSameValue(reply, REPLY)) ? ['operations/*/reply/**'] : []),
+    ...CONTENT_TYPES,
+    ...(replies.every((reply) => isSameValue(reply, REPLY)) ? ['operations/*/reply/**'] : []),
     ...(fields(root['info'])['version'] === '1.0.0' ? ['info/version'] : []),
     ...(isOwn && areNamedById ? ['components/messages/*/name'] : []),
     ...(isOwn && Object.entries(fields(root['operations'])).every((entry) => hasOwnTitle(entry, root))

@@ -51,6 +51,7 @@ export function addOperations3(
       remarks.push(remark('service-from-id', line, { service, id }));
     if (action === 'send' && queueOf(operation, root) !== undefined)
       remarks.push(...on.planned.map(({ subject }) => remark('queue-of-sender', line, { owner: subject })));
+    if ('reply' in operation) for (const planned of on.planned) planned.kind ??= 'request';
     const queue = queueOf(operation, root) ?? queueOf(on.channel, root);
     for (const planned of on.planned) addService(planned, action === 'send', service, queue);
   }

@@ -1,12 +1,6 @@
-import type { Design } from '#features/design/model/document.ts';
-import {
-  withStream,
-  withConsumer,
-  checkStream,
-  checkConsumer,
-  isSameConsumer,
-} from '#features/design/model/wiring/assets.ts';
-import type { Refused } from '#features/design/model/wiring/make-offer.ts';
+import type { Design } from '../document.ts';
+import { withStream, withConsumer, checkStream, checkConsumer, isSameConsumer } from './assets.ts';
+import type { Refused } from './make-offer.ts';
 
 /**
  * Checks the streams and consumers that are new or changed in `after`, and returns the first refusal; `null` if there

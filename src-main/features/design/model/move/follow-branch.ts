@@ -1,12 +1,12 @@
 import type { Design } from '../document.ts';
+import type { EditStep } from '../edit/change.ts';
+import { rewriteSubjectFields } from '../edit/subject-fields.ts';
 import { toPattern } from '../tokens.ts';
 import { isInBranch } from '../tree/token-tree.ts';
-import { replaceItems, type EditStep } from './change.ts';
-import { changedItems, rewriteSubjectFields } from './subject-fields.ts';
 
 /**
  * Returns the steps that update the references to a branch whose path changes from `from` to `to`. They change every
- * subject field and note that begins with the old path. A pattern that merely matches the branch, such as `>` or
+ * subject field that begins with the old path. A pattern that merely matches the branch, such as `>` or
  * `*.created`, stays unchanged.
  */
 export function followRename(design: Design, from: string, to: string): EditStep[] {
@@ -19,8 +19,5 @@ export function followRename(design: Design, from: string, to: string): EditStep
     if (!/[^*.]/.test(before)) return text;
     return isInBranch(text, before) ? after + text.slice(before.length) : text;
   };
-  const notes = changedItems(design.notes, (note) =>
-    isInBranch(note.on, from) ? { ...note, on: to + note.on.slice(from.length) } : note,
-  );
-  return [...rewriteSubjectFields(design, (pattern) => [renamed(pattern)]), ...replaceItems('notes', notes)];
+  return rewriteSubjectFields(design, (pattern) => [renamed(pattern)]);
 }

@@ -1,9 +1,9 @@
 import { isSubset, subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { applyTransform, parseTransform, transformImage, type Transform } from '#basics/subject/transform/transform.ts';
 import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
-import { streamSubjects, type PlannedStream } from '#features/design/model/document.ts';
-import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
-import { originsOf } from '#features/design/model/system/routes.ts';
+import { streamSubjects, type PlannedStream } from '../document.ts';
+import { PatternIndex } from '../match/pattern-index.ts';
+import { originsOf } from './routes.ts';
 
 /** A stream that gets a message. */
 export interface Stop {
