@@ -65,6 +65,7 @@ export async function openLabTools(
     entry: entries.load,
     servers: clientLinks,
     login: () => lab.run.logins.account,
+    account: () => lab.run.account,
     streams: async (wanted) => {
       if (streams.list.some(({ name }) => name === wanted)) return streams.list;
       // Asks the server, because a stream can be missing from the polled list just after the lab has started.

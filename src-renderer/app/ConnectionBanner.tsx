@@ -47,7 +47,7 @@ function QuietNote() {
   const newsAt = useQuietSince();
   if (newsAt === null) return null;
   return (
-    <div role="status" className={styles.banner}>
+    <div role="status" className={cx(styles.banner, styles.floating)}>
       <Icon name="waiting-arc" size={14} />
       <span>
         Last news from Jetlab’s host {ago(newsAt, now)}. This window shows the state at {clock(newsAt)}.

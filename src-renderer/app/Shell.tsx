@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { ContextMenus, KeyTable } from '#renderer/actions/index.ts';
-import { LabOnly, TargetNotice } from '#renderer/features/connection/index.ts';
+import { GoneTarget, LabOnly, TargetNotice, useIsTargetGone } from '#renderer/features/connection/index.ts';
 import { FaultsSet, useFaultAnnouncements } from '#renderer/features/fault/index.ts';
 import { BrowserAlerts } from '#renderer/features/health/index.ts';
 import { PublishDock } from '#renderer/features/message/publish/index.ts';
@@ -55,6 +55,7 @@ export function Shell() {
   const target = useTopic('site.state', null);
   const project = useAnswer('app.info', null).answer?.project;
   const label = target?.kind === 'remote' ? target.connection.label : project;
+  const isGone = useIsTargetGone();
   const path = usePath();
   const screen = screenOf(partsOf(path));
   const main = useRef<HTMLElement>(null);
@@ -85,13 +86,13 @@ export function Shell() {
       <Docks at="before" />
       <main className={styles.main} ref={main} data-region="screen" aria-label={screen.title}>
         <ConnectionBanner connection={connection} />
-        <TargetNotice />
+        {!isGone && <TargetNotice />}
         <div className={cx('fill-row', !isLive && styles.notLive)} inert={!isLive}>
           <ErrorBoundary what={`The ${screen.title} screen`} resetKey={screen.path}>
             <BarExtras value={FAULTS_SET}>
               <MomentGate title={screen.title} parts={partsOf(path)}>
                 <WhenLoaded>
-                  {Component ? <Component /> : <LabOnly title={screen.title} />}
+                  {isGone ? <GoneTarget /> : Component ? <Component /> : <LabOnly title={screen.title} />}
                   <FocusTitle main={main} path={path} opener={opener} />
                 </WhenLoaded>
               </MomentGate>

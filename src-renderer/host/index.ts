@@ -10,5 +10,6 @@ export type { Connection } from './transport.ts';
 export { useAnswer } from './use-answer.ts';
 export { useCall } from './use-call.ts';
 export { useFeed, useFeedItems, type FeedItems } from './use-feed.ts';
+export { useFreshAnswer } from './use-fresh-answer.ts';
 export { useWork } from './use-work.ts';
 export { useLiveTopic, useTopic, useTopicPart } from './use-topic.ts';

@@ -4,7 +4,7 @@ import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { CommandName, InputOf, OutputOf } from '#features/contracts.ts';
 import { useHost } from './HostContext.tsx';
 
-interface Answer<K extends CommandName> {
+export interface Answer<K extends CommandName> {
   /**
    * The last result, which stays until the next one arrives. `null` before the first result, and after a failed call.
    */
@@ -12,6 +12,7 @@ interface Answer<K extends CommandName> {
   error: ErrorData | null;
   /** Whether the result or error belongs to the current input. */
   isCurrent: boolean;
+  tookMs: number;
 }
 
 /**
@@ -31,6 +32,7 @@ export function useAnswer<K extends CommandName>(
     key: null,
     answer: null,
     error: null,
+    tookMs: 0,
   });
   const key = input === undefined ? null : JSON.stringify([input, again]);
   useEffect(() => {
@@ -40,12 +42,13 @@ export function useAnswer<K extends CommandName>(
     const ask = (): void => {
       wasDisconnected = false;
       const [asked] = JSON.parse(key) as [InputOf<K>];
+      const began = performance.now();
       host.call(name, asked).then(
-        (answer) => isWanted && setLast({ key, answer, error: null }),
+        (answer) => isWanted && setLast({ key, answer, error: null, tookMs: performance.now() - began }),
         (thrown: unknown) => {
           const error = toErrorData(thrown, name);
           wasDisconnected = error.code === 'host-disconnected';
-          if (isWanted) setLast({ key, answer: null, error });
+          if (isWanted) setLast({ key, answer: null, error, tookMs: 0 });
         },
       );
     };
@@ -57,5 +60,5 @@ export function useAnswer<K extends CommandName>(
       stopListening();
     };
   }, [host, name, key, quietMs]);
-  return { answer: last.answer, error: last.error, isCurrent: last.key === key };
+  return { answer: last.answer, error: last.error, isCurrent: last.key === key, tookMs: last.tookMs };
 }

@@ -35,6 +35,7 @@ function Toast({ value }: { value: ToastValue }) {
   return (
     <div
       className={cx(styles.toast, styles[value.tone])}
+      data-tone={value.tone}
       onPointerEnter={pause}
       onPointerLeave={resume}
       onFocus={pause}

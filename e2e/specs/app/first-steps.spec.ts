@@ -15,7 +15,7 @@ test('each first step gives way once it is taken, also after a reload', async ({
   await page.getByRole('button', { name: 'Show a sample' }).click();
   await expect(page.getByRole('region', { name: /^Python program/ })).toContainText(String(lab.firstPort));
   const status = page.getByRole('status', { name: 'Your program' });
-  await expect(status).toHaveText('Waiting for a program to connect');
+  await expect(status).toHaveText('Waiting for a program');
   await (await connect({ name: 'short-lived', servers: `127.0.0.1:${lab.firstPort}` })).drain();
   await expect(status).toContainText('short-lived connected at');
 

@@ -35,9 +35,9 @@ test('a user kills the leader of a stream under load and sees the election and t
   expect(second).not.toBe(first);
 
   // After a crash, the servers wait 4 to 9 s before they elect a leader, so the gap is longer than 1 s.
-  await expect(app.cluster.load).toContainText(/\d+\.\d s unavailable/);
+  await expect(app.cluster.load).toContainText(/\d+\.\d s without ack/);
   const words = (await app.cluster.load.textContent()) ?? '';
-  const gapSeconds = Number(/(\d+\.\d) s unavailable/.exec(words)?.[1]);
+  const gapSeconds = Number(/(\d+\.\d) s without ack/.exec(words)?.[1]);
   expect(gapSeconds).toBeGreaterThan(1);
   await expect(app.page.getByText(`${second} leads ORDERS`).first()).toBeVisible();
   await expect(event).toContainText(/Led to publish gap of \d+\.\d s, /);

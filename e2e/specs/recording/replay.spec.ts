@@ -18,7 +18,7 @@ test('a user replays a kill, and opens the recording in a workspace without a cl
   await expect(app.cluster.load).toContainText(/[1-9]\d* acked/);
   const killed = await app.cluster.leaderName('ORDERS');
   await app.cluster.kill(killed);
-  await expect(app.cluster.load).toContainText(/s unavailable(?! so far)/);
+  await expect(app.cluster.load).toContainText(/s without ack(?! so far)/);
 
   // Uses the palette to jump to the kill in the recording. A moment after the kill, the stream has no leader.
   const replay = app.page.getByRole('toolbar', { name: 'Replay' });
@@ -26,7 +26,7 @@ test('a user replays a kill, and opens the recording in a workspace without a cl
   await expect(replay).toContainText('not live');
   await app.page.getByRole('slider', { name: 'Shown moment' }).focus();
   await app.page.keyboard.press('ArrowRight');
-  await expect(app.cluster.load).toContainText('unavailable so far');
+  await expect(app.cluster.load).toContainText('without ack so far');
   await expect(app.cluster.node(killed)).toHaveAccessibleName(/, Down/);
   await expect(app.page.getByRole('status').filter({ hasText: 'This is a recording.' })).toBeVisible();
   await expect(app.cluster.node(killed).getByRole('button', { name: `Start ${killed}` })).toBeDisabled();

@@ -1,5 +1,6 @@
 import { Fragment, useRef, useState } from 'react';
 import type { Access, AccessState } from '#broker/cluster/access/model/access.ts';
+import { checkAccess } from '#features/access/model/check-access.ts';
 import { stopsForLogins } from '#features/access/model/stops.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
@@ -7,6 +8,7 @@ import { createFormDraft } from '#renderer/state/form-draft.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
 import { Skeleton } from '#renderer/ui/Skeleton.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
 import { useFocusStays } from '#renderer/ui/use-focus-stays.ts';
@@ -41,6 +43,7 @@ function Editor({ state }: { state: AccessState }) {
   const write = useRestart('access.write');
   const shown: Access = draft ?? state;
   const stops = stopsForLogins(state, shown);
+  const problem = draft && checkAccess(draft);
   const change = (part: Partial<Access>) => setDraft({ ...shown, ...part });
   const begin = () => {
     setDraft(null);
@@ -74,9 +77,15 @@ function Editor({ state }: { state: AccessState }) {
       </Fragment>
       <div className={styles.save}>
         {write.question}
+        {problem && <Note kind="late" role="status" title={`${problem.field}: ${problem.reason}.`} />}
         {write.error && <ErrorNote error={write.error} />}
         <div className="line">
-          <Button variant="primary" busy={write.isBusy} isDisabled={draft === null} onPress={() => void save()}>
+          <Button
+            variant="primary"
+            busy={write.isBusy}
+            isDisabled={draft === null || problem !== null}
+            onPress={() => void save()}
+          >
             Save logins
           </Button>
           <Button isDisabled={draft === null || write.isBusy} onPress={begin}>

@@ -129,7 +129,7 @@ function Running({ view, end, at, stream, failure }: RunningProps) {
         )}
       </header>
       <div className={styles.figures}>
-        <Figure value={view.ackedPerSecond} label="acked msg/s" />
+        <Figure value={view.ackedPerSecond} label={`acked msg/s${view.node === null ? '' : ` via ${view.node}`}`} />
         <Figure value={view.p99} label={`ack p99, p50 ${view.p50}`} />
       </div>
       <LoadChart view={view} end={end} />

@@ -17,6 +17,8 @@ type Running = Exclude<LoadStatus, { at: 'idle' }>;
 export interface LoadView {
   isPaused: boolean;
   subjects: string;
+  /** The node that the load's client is connected to. */
+  node: string | null;
   ackedPerSecond: string;
   p50: string;
   p99: string;
@@ -38,12 +40,13 @@ export function viewLoad(load: Running, now: number): LoadView {
   const lengths = recent.map((g) => (g.endedAt === null ? now - g.startedAt : g.lengthMs));
   const longest = Math.max(0, ...lengths);
   const open = recent.findLast((g) => g.endedAt === null);
-  const unavailable = open ? `${length(now - open.startedAt)} unavailable so far` : `${length(longest)} unavailable`;
+  const waited = open ? `${length(now - open.startedAt)} without ack so far` : `${length(longest)} without ack`;
   const caption =
-    longest > 0 ? { text: unavailable, tone: 'down' as const } : { text: 'no gap in acks', tone: 'plain' as const };
+    longest > 0 ? { text: waited, tone: 'down' as const } : { text: 'no gap in acks', tone: 'plain' as const };
   return {
     isPaused: load.at === 'paused',
     subjects: formatSubject(load.plan.subjects),
+    node: load.at === 'ended' ? null : figures.node,
     ackedPerSecond: count(Math.round(figures.ackedPerSecond)),
     p50: latency(figures.p50Ms),
     p99: latency(figures.p99Ms),

@@ -154,21 +154,21 @@ describe('the load panel', () => {
     const view = viewLoad(load({ gaps: [{ startedAt: 70_000, endedAt: 74_712, lengthMs: 4_712 }] }), now);
 
     expect(view.gaps).toMatchObject([{ from: 0.5, isOpen: false }]);
-    expect(view.caption).toEqual({ text: '4.7 s unavailable', tone: 'down' });
+    expect(view.caption).toEqual({ text: '4.7 s without ack', tone: 'down' });
   });
 
   test('shows the length of an open gap up to now', () => {
     const view = viewLoad(load({ gaps: [{ startedAt: 97_000, endedAt: null, lengthMs: 250 }] }), now);
 
     expect(view.gaps).toMatchObject([{ to: 1, isOpen: true }]);
-    expect(view.caption.text).toBe('3.0 s unavailable so far');
+    expect(view.caption.text).toBe('3.0 s without ack so far');
   });
 
   test('shows the open gap as "so far", even if an earlier one was longer', () => {
     const before = { startedAt: 60_000, endedAt: 66_900, lengthMs: 6_900 };
     const view = viewLoad(load({ gaps: [before, { startedAt: 97_000, endedAt: null, lengthMs: 250 }] }), now);
 
-    expect(view.caption.text).toBe('3.0 s unavailable so far');
+    expect(view.caption.text).toBe('3.0 s without ack so far');
   });
 
   test('a gap older than the chart is not on it', () => {

@@ -50,6 +50,15 @@ export function changedNames(fields: readonly AnyField[], before: Config, after:
   );
 }
 
+/** Puts the edits of a draft on top of a newer configuration, and names the fields that both have changed differently. */
+export function rebased({ base, config }: { base: Config; config: Config }, now: Config) {
+  const edited = [...changedNames([], base, config)];
+  return {
+    config: edited.reduce((all, name) => withField(all, name, own(config, name)), now),
+    clashes: edited.filter((name) => ![base, config].some((one) => sameValue(own(one, name), own(now, name)))),
+  };
+}
+
 /**
  * Returns the names of fields that Jetlab does not know, such as those of newer servers. The form keeps them unchanged.
  */

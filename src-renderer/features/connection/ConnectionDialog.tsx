@@ -10,6 +10,7 @@ import {
 import { toastRefusal } from '#renderer/actions/toast-refusal.ts';
 import { useAnswer, useCall } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
+import { currentPath, currentTarget, openTarget } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -80,7 +81,10 @@ function FormDialog({ id, start, onClose }: { id: ConnectionId | null; start: Co
   };
   const keep = async () => {
     examine.clearError();
-    if ((await save.call(draft)) !== undefined) onClose();
+    const saved = await save.call(draft);
+    if (saved === undefined) return;
+    onClose();
+    if (id !== null && id === currentTarget() && saved.id !== id) openTarget(saved.id, currentPath());
   };
   const isComplete = own.url.trim() !== '';
   return (

@@ -7,3 +7,4 @@ export { UnlockedChip } from './UnlockedChip.tsx';
 export { LabOnly, TargetNotice } from './TargetNotice.tsx';
 export { connectionOffers } from './connection-actions.ts';
 export { copyToLab, openCopyDialog } from './copy-to-lab.tsx';
+export { GoneTarget, useIsTargetGone } from './GoneTarget.tsx';

@@ -27,6 +27,8 @@ interface ElectionLayerProps {
 
 /** The distance from the top of a node's card to its row of role chips. */
 const ROLES_AT = 58;
+/** Further up, the edge of the view would cut the candidate's label. */
+const MIN_TOP = 22;
 
 /** Only messages of at most this age are animated, so that the first render does not replay old ones. */
 const FRESH_MS = 1_500;
@@ -65,7 +67,10 @@ export function ElectionLayer({ group, lines, links, cards, width, height, isTig
       {election && request && candidate && (
         <span
           className={cx(styles.candidate, isTight && styles.onCard)}
-          style={{ left: candidate.x + candidate.width / 2, top: candidate.y + (isTight ? ROLES_AT : 0) }}
+          style={{
+            left: candidate.x + candidate.width / 2,
+            top: isTight ? candidate.y + ROLES_AT : Math.max(candidate.y, MIN_TOP),
+          }}
         >
           Asks for votes in term {request.term}: has {votesFor(request.from, request.term, election)}, needs{' '}
           {election.needed}

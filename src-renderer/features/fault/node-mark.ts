@@ -43,8 +43,8 @@ function isAlone(node: NodeName, links: readonly LinkSnapshot[], injections: rea
 }
 
 /**
- * Whether blocked links separate a member of a Raft group from the group's leader. The member's process may still be
- * running.
+ * Whether blocked links separate a member of a Raft group from the group's leader, or from any node if there is none. The
+ * member's process may still be running.
  */
 export function isCutOff(
   node: NodeName,
@@ -53,7 +53,8 @@ export function isCutOff(
   injections: readonly Injection[],
 ): boolean {
   if (isAlone(node, links, injections)) return true;
-  return leader !== null && stoppedTo(node, links, injections).includes(leader);
+  const blocked = stoppedTo(node, links, injections);
+  return leader === null ? blocked.length > 0 : blocked.includes(leader);
 }
 
 /** Returns the nodes to which this node's links are blocked, in the order of the links. */

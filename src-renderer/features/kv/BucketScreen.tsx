@@ -179,7 +179,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
             />
           ) : (
             <KeyPanes
-              key={selected}
+              key={`${selected} ${summary?.created}`}
               bucket={bucket}
               selected={selected}
               store={store}
@@ -231,7 +231,8 @@ function KeyPanes({
   const { readsFrom } = useKvView();
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
   const id = store.table.idOf(selected);
-  const newest = id < 0 ? 0 : store.table.revisionOf(id);
+  // A key that has expired, or was purged with its stream, keeps its last revision in the table.
+  const newest = id < 0 || store.table.operationOf(id) === 'x' ? 0 : store.table.revisionOf(id);
   const entry = useEntry({ bucket, key: selected, from: readsFrom, newest });
   const history = useHistory({
     bucket,

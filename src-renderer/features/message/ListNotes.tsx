@@ -74,13 +74,13 @@ export function ListNotes({ facts, list, filter, matching }: ListNotesProps) {
             {matching === undefined
               ? 'matches: counting …'
               : matching === null
-                ? 'matches an unknown number of messages: no replica answers'
+                ? `matches an unknown number of messages: ${facts.allowDirect ? 'no replica answers' : 'allow_direct is off'}`
                 : `matches ${counted(matching, 'message')} of ${count(facts.messages)}`}
           </span>
         )}
-        {list.newer > 0 && !list.isFollowing && (
+        {list.newer !== 0 && !list.isFollowing && (
           <button type="button" className={styles.newer} onClick={list.toLast}>
-            Show {counted(list.newer, 'newer message')}
+            {list.newer === null ? 'Show the newest messages' : `Show ${counted(list.newer, 'newer message')}`}
           </button>
         )}
         {facts.morePositions > 0 && <span>{counted(facts.morePositions, 'more consumer')} not shown</span>}

@@ -1,6 +1,6 @@
 import { useRef, useState } from 'react';
 import type { StreamFacts } from '#features/message/model/message.ts';
-import { useAnswer } from '#renderer/host/index.ts';
+import { useFreshAnswer } from '#renderer/host/index.ts';
 import { streamPath } from '#renderer/state/paths.ts';
 import { redirect } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -43,7 +43,7 @@ export function Messages({ facts, wanted }: MessagesProps) {
   const filterField = useRef<HTMLInputElement>(null);
   const listPart = useRef<HTMLElement>(null);
   const panel = useRef<HTMLElement>(null);
-  const matching = useFilterCount(stream, filter, facts.last_seq);
+  const matching = useFilterCount(facts, filter);
 
   const select = (seq: number | null) => {
     if (seq !== null) list.follow(false);
@@ -172,11 +172,9 @@ export function Messages({ facts, wanted }: MessagesProps) {
   );
 }
 
-/** The number of messages that match the filter. `undefined` while counting, `null` if no replica can count. */
-function useFilterCount(stream: string, filter: string | null, lastSeq: number): number | null | undefined {
-  // Count again only once per 10,000 new messages.
-  const epoch = Math.floor(lastSeq / 10_000);
+/** The number of messages that match the filter. `undefined` while counting, `null` if it is unknown. */
+function useFilterCount({ stream, last_seq, messages }: StreamFacts, filter: string | null): number | null | undefined {
   const asked = filter === null ? undefined : { stream, filter };
-  const { answer, error } = useAnswer('message.count', asked, { again: epoch });
+  const { answer, error } = useFreshAnswer('message.count', asked, `${last_seq} ${messages}`);
   return error ? null : answer?.count;
 }

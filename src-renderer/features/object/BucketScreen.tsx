@@ -4,7 +4,6 @@ import { ActionMenu, useToolsNow } from '#renderer/actions/index.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
 import { GroupPlates } from '#renderer/features/cluster/plates/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
-import { openDialog } from '#renderer/state/dialogs.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { streamPath } from '#renderer/state/paths.ts';
 import { navigate, redirect } from '#renderer/state/route.ts';
@@ -57,6 +56,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   const [folder, setFolder] = useState('');
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<Sort>({ column: 'name', isDescending: false });
+  const [picked, setPicked] = useState<readonly PickedFile[] | null>(null);
   const [isOver, setOver] = useState(false);
   // Restore the focus when a focused element in the header disappears. The table is excluded, because it unmounts rows
   // whenever it scrolls.
@@ -74,19 +74,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   const chosen = selected === null ? undefined : entries.get(selected);
   const isSealed = summary?.sealed === true;
 
-  const add = (picked: readonly PickedFile[]) => {
-    if (picked.length === 0) return;
-    const plan = planUploads(picked, folder, entries);
-    openDialog((close) => (
-      <UploadDialog
-        bucket={bucket}
-        plan={plan}
-        entries={entries}
-        onClose={close}
-        onUpload={(files, options) => enqueue(host, bucket, files, options)}
-      />
-    ));
-  };
+  const add = (files: readonly PickedFile[]) => setPicked(files.length === 0 ? null : files);
   const onDrop = (event: DragEvent) => {
     event.preventDefault();
     setOver(false);
@@ -310,6 +298,16 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
           }}
         />
       </div>
+      {/* What an upload replaces is known only when the list is whole, and can change while the dialog is open. */}
+      {picked !== null && (pending === null || error !== null) && (
+        <UploadDialog
+          bucket={bucket}
+          plan={planUploads(picked, folder, entries)}
+          entries={entries}
+          onClose={() => setPicked(null)}
+          onUpload={(files, options) => enqueue(host, bucket, files, options)}
+        />
+      )}
       {isInspectorOpen && selected !== null && chosen && (
         <ObjectInspector
           key={chosen.nuid}

@@ -77,12 +77,10 @@ export function Preview({ bucket, entry }: { bucket: string; entry: ObjectEntry 
       </Section>
     );
   }
+  const isPart = size > STEP_BYTES && image === null;
   const end = Math.min(size, offset + STEP_BYTES);
   return (
-    <Section
-      title="Preview"
-      end={size > STEP_BYTES ? `bytes ${count(offset)} to ${count(end)} of ${count(size)}` : bytes(size)}
-    >
+    <Section title="Preview" end={isPart ? `bytes ${count(offset)} to ${count(end)} of ${count(size)}` : bytes(size)}>
       {image ? (
         <img src={image} alt={name} className={styles.image} onError={() => setImage(null)} />
       ) : (
@@ -92,11 +90,11 @@ export function Preview({ bucket, entry }: { bucket: string; entry: ObjectEntry 
             label={`Preview of ${name}`}
             fileName={name.split('/').at(-1) || 'object'}
             scope={`bucket ${bucket}`}
-            title={size > STEP_BYTES ? 'Part' : 'Whole object'}
+            title={isPart ? 'Part' : 'Whole object'}
           />
         </div>
       )}
-      {size > STEP_BYTES && (
+      {isPart && (
         <p className={styles.legend}>
           <Button size="sm" isDisabled={offset === 0} onPress={() => setOffset(Math.max(0, offset - STEP_BYTES))}>
             Previous part

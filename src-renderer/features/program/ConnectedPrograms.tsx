@@ -30,7 +30,7 @@ export function ConnectedPrograms() {
           {stateOf(latest)}
         </span>
       ) : (
-        'Waiting for a program to connect'
+        'Waiting for a program'
       )}
     </p>
   );

@@ -47,7 +47,7 @@ export function ProgramLanes() {
         <thead>
           <tr>
             <th scope="col" className={styles.first}>
-              Your programs
+              Your programs {names.length > 1 && <span className="text-3 mono">{names.length}</span>}
             </th>
             <th scope="col" className={styles.nodes}>
               Node

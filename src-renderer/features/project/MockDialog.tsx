@@ -7,11 +7,12 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
+import { HoldButton } from '#renderer/ui/HoldButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { ConflictDialog } from './ConflictDialog.tsx';
 import { useMockDrafts } from './drafts.ts';
 import styles from './MocksView.module.css';
-import { typedPath } from './new-request.ts';
+import { FIRST_MOCK, typedPath } from './new-request.ts';
 
 const CHECK_AFTER_MS = 250;
 
@@ -39,6 +40,7 @@ export function MockDialog({ path, taken, onClose }: MockDialogProps) {
   const base = isFile ? (draft ? draft.base : read.answer) : null;
   const checked = useAnswer('mock.check', text === null ? undefined : { text }, { quietMs: CHECK_AFTER_MS });
   const save = useCall('mock.save');
+  const remove = useCall('mock.remove');
   const finish = () => {
     drop(path);
     onClose();
@@ -56,7 +58,7 @@ export function MockDialog({ path, taken, onClose }: MockDialogProps) {
     event.preventDefault();
     if (draft && !save.isBusy) void write();
   };
-  const error = save.error ?? read.error;
+  const error = save.error ?? remove.error ?? read.error;
   if (theirs !== null && text !== null) {
     const settle = (written: string | null) => (written === null ? finish() : void write(written, theirs));
     return (
@@ -72,16 +74,25 @@ export function MockDialog({ path, taken, onClose }: MockDialogProps) {
   }
   return (
     <Dialog
-      onClose={onClose}
+      onClose={!isFile && text === FIRST_MOCK && name === path ? finish : onClose}
       title={isFile ? `Edit ${path}` : 'New mock'}
       icon="file"
       size="xl"
       leave="Close"
       footer={
         <>
-          <Button size="lg" isDisabled={!draft} onPress={finish}>
-            Discard
-          </Button>
+          {draft ? (
+            <Button size="lg" onPress={finish}>
+              Discard
+            </Button>
+          ) : (
+            <HoldButton
+              label="Remove"
+              hint={`remove ${path}`}
+              size="lg"
+              onHeld={async () => (await remove.call({ path })) !== undefined && finish()}
+            />
+          )}
           <Button
             size="lg"
             variant="primary"

@@ -7,7 +7,7 @@ body:
   id: '{{orderId}}'
 `;
 
-const FIRST_MOCK = `jetlab: mock
+export const FIRST_MOCK = `jetlab: mock
 name: Payments
 subject: payments.charge
 answers:

@@ -23,6 +23,7 @@ import {
 } from '@codemirror/view';
 import type { CodeEditorProps, EditorLanguage } from './editor-text.ts';
 import { editorTheme } from './editor-theme.ts';
+import { replaceSelection } from './replace-selection.ts';
 
 /**
  * Shortcuts that the editor must not handle, so that they reach the page. Ctrl+Enter should submit the form, but
@@ -49,6 +50,7 @@ export const baseExtensions: Extension = [
   // Show control and text-direction characters as visible marks, because a malicious text can use them to mislead.
   highlightSpecialChars(),
   history(),
+  replaceSelection,
   codeFolding(),
   drawSelection(),
   indentOnInput(),

@@ -15,6 +15,7 @@ import {
   readConsumerConfig,
   type ConsumerConfig,
 } from '#features/config/model/consumer/index.ts';
+import { storedOtherwise } from '#features/config/model/stored-otherwise.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { readConfigFile } from '#features/stream/cli/config-file.ts';
 import { languageOption } from '#features/stream/cli/stream-files.ts';
@@ -43,7 +44,7 @@ export function consumerCommand(consumer: Command, cli: () => Cli): void {
       withLab(cli(), async (lab) => {
         const config = { ...fieldValues(command, FIELDS, PRESET), durable_name: name.trim() };
         const askedAt = Date.now();
-        const detail = await lab.host.call('consumer.create', { stream, config });
+        const detail = readBack(cli(), config, await lab.host.call('consumer.create', { stream, config }));
         const isNew = Date.parse(detail.created) >= askedAt;
         cli().out.answer(detail, () =>
           isNew
@@ -201,7 +202,12 @@ async function update(
   } as const;
   if (!keepsMessages) await requireAccepted(lab, cli, stream, change, { confirm });
   await confirmExpiry(lab, cli, { stream, name: change.name, threshold: config.inactive_threshold ?? 0 }, confirm);
-  return lab.host.call('consumer.update', { ...input, keepsMessages });
+  return readBack(cli, config, await lab.host.call('consumer.update', { ...input, keepsMessages }));
+}
+
+function readBack(cli: Cli, asked: ConsumerConfig, detail: ConsumerDetail): ConsumerDetail {
+  for (const line of storedOtherwise(consumerFields, asked, detail.config)) cli.out.remark(line);
+  return detail;
 }
 
 /** Refuses a new or shorter `inactive_threshold` without `--confirm`, because it lets the server delete the consumer. */
@@ -237,7 +243,7 @@ async function apply(
   } catch (error) {
     if (!isJetlabError(error, 'consumer-not-found')) throw error;
   }
-  return { done: 'created', detail: await lab.host.call('consumer.create', { stream, config }) };
+  return { done: 'created', detail: readBack(cli, config, await lab.host.call('consumer.create', { stream, config })) };
 }
 
 /**

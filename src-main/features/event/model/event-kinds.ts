@@ -59,7 +59,7 @@ const EVENT_KINDS = {
   'labState.save': LAB,
   'labState.restore': { ...LAB, inHistory: 'lab' },
   'labState.make': { ...LAB, inHistory: 'lab' },
-  'access.write': PLAIN,
+  'access.write': { ...PLAIN, inHistory: 'lab' },
   'access.restart': { ...PLAIN, startsLab: true, inHistory: 'lab' },
   'limits.write': { ...PLAIN, inHistory: 'lab' },
   'login.refused': PLAIN,

@@ -20,6 +20,8 @@ export type TimelineAction =
       kind: 'stream.create' | 'stream.update' | 'stream.purge' | 'stream.seal' | 'stream.restore' | 'stream.remove';
       by: Actor;
       stream: string;
+      /** The messages that it concerns, such as "on orders.eu". */
+      part?: string;
     }
   | { kind: 'message.remove'; by: Actor; stream: string; seq: number; secure: boolean }
   | {

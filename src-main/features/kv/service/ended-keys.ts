@@ -6,7 +6,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { operationOf } from './kv-message.ts';
 
-const POLL_MS = 2_000;
+const POLL_MS = 500;
 
 /**
  * Detects keys that disappear without a message: by the bucket's TTL, by a purge of the stream, or by the value's own

@@ -17,6 +17,7 @@ async function serviceOnCluster() {
     entry: ENTRY,
     servers: () => [{ node: 'n1', url: cluster.urls[0] ?? '' }],
     login: () => ({}),
+    account: () => expect.unreachable('These tests read nothing back'),
     streams: () => [{ name: 'ORDERS', subjects: ['orders.>'] }],
     listener: {
       onRunStarted: (run, by) => reported.push(`started ${run.plan.stream} by ${by}`),

@@ -5,11 +5,13 @@ import type { LabLimits } from '#broker/cluster/limits/model/limits.ts';
 import { launchLoad, type Acks, type LoadHandle, type LoadServer } from '#broker/cluster/load/index.ts';
 import { type AckGap, type LoadFigures, type LoadPlan, type LoadStatus } from '#broker/cluster/load/model/load.ts';
 import type { Login } from '#broker/cluster/login/index.ts';
+import type { AccountSession } from '#platform/nats/account-session.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { endWithCaller, serve, type Served } from '#platform/rpc/serve.ts';
 import { load } from '../contract.ts';
 import { loadError } from '../model/errors.ts';
 import { checkPlan, checkSize, type PlannedStream } from './check-plan.ts';
+import { countMissing } from './read-back.ts';
 import { RunRecord, type RunStatus } from './run-record.ts';
 
 /**
@@ -39,6 +41,7 @@ export interface LoadServiceOptions {
    */
   servers(): LoadServer[];
   login(): Login;
+  account(): AccountSession;
   /** Lists the existing streams. The list may be incomplete, but includes `wanted` if that stream exists. */
   streams(wanted: string): readonly PlannedStream[] | Promise<readonly PlannedStream[]>;
   /** The limits that the user has set in the lab. */
@@ -68,6 +71,7 @@ export class LoadService {
         endWithCaller(caller, () => this.#run?.record.status.runId === runId && this.stop());
         return { runId };
       },
+      'load.readBack': () => this.#readBack(),
       'load.pause': () => this.#turn('paused'),
       'load.resume': () => this.#turn('running'),
       'load.stop': () => this.stop(),
@@ -127,6 +131,16 @@ export class LoadService {
   /** Kills the load process at once. The outcome of messages in flight counts as unknown. */
   kill(): void {
     this.#run?.handle.kill();
+  }
+
+  async #readBack() {
+    const [run, acks] = [this.status, await this.acks()];
+    if (run.at === 'idle' || acks === null) return null;
+    const counts = await countMissing(this.#options.account(), run, acks.ranges, {
+      firstBefore: Infinity,
+      isEmptied: false,
+    });
+    return counts && { acked: acks.total, checked: counts.acked, missing: counts.missing };
   }
 
   #launch(plan: LoadPlan, servers: LoadServer[], by: Actor): { runId: string } {

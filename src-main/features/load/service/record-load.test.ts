@@ -51,7 +51,7 @@ test('records a load run and its gap, and the kill that caused the gap', () => {
     at: at - 3,
     endedAt: at + 4_697,
     title: '4.7 s',
-    text: 'ORDERS acked no message for 4.7 s.',
+    text: 'The load, connected to n2, got no ack from ORDERS for 4.7 s.',
     group: 'stream/ORDERS',
     facts: { lengthMs: 4_700, node: 'n2', leader: 'n1' },
   });

@@ -62,7 +62,10 @@ export class LoadRecorder implements LoadListener {
       endedAt: gap.endedAt ?? gap.startedAt + gap.lengthMs,
       ...withStandstill(this.#recorder, gap.startedAt, {
         title: formatLength(gap.lengthMs),
-        text: withWhy(`${run.plan.stream} acked no message for ${formatLength(gap.lengthMs)}.`, facts),
+        text: withWhy(
+          `${loadOn(facts['node'])} got no ack from ${run.plan.stream} for ${formatLength(gap.lengthMs)}.`,
+          facts,
+        ),
       }),
       facts: { ...facts, lengthMs: gap.lengthMs },
     });
@@ -100,7 +103,7 @@ export class LoadRecorder implements LoadListener {
       at: gap.startedAt,
       open: true,
       title: formatLength(gap.lengthMs),
-      text: `${run.plan.stream} has acked no message since then.`,
+      text: `${loadOn(run.figures.node)} has got no ack from ${run.plan.stream} since then.`,
       severity: 'down',
       group,
       facts: {
@@ -123,6 +126,11 @@ export class LoadRecorder implements LoadListener {
     if (this.#gap !== null) clearInterval(this.#gap.timer);
     this.#gap = null;
   }
+}
+
+/** Other clients can get acks meanwhile, so a gap is said of the load and its node, not of the stream. */
+function loadOn(node: unknown): string {
+  return typeof node === 'string' ? `The load, connected to ${node},` : 'The load';
 }
 
 function figure(n: number): string {

@@ -71,6 +71,12 @@ export const message = {
     input: z.object({ stream: Stream, filter: z.string().min(1).max(1_024) }),
     output: z.object({ count: z.number().nullable() }),
   }),
+  /** Those of these sequences that the stream no longer has. */
+  'message.missing': command({
+    effect: 'read',
+    input: z.object({ stream: Stream, seqs: z.array(StreamSequence).max(2_000) }),
+    output: z.object({ seqs: z.array(StreamSequence) }),
+  }),
   /** Deletes a message permanently. With `secure`, the server also overwrites the stored bytes. */
   'message.remove': command({
     effect: 'write',

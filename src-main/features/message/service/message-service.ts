@@ -14,9 +14,9 @@ import { type MessagePage, type ReadFrom, type StreamFacts } from '../model/mess
 import { columnReader } from './columns.ts';
 import { readBatch } from './direct-get.ts';
 import { replicaSequences, streamFacts, withDetail } from './facts.ts';
+import { findMissing } from './find-missing.ts';
 import { readFromLeader } from './leader-get.ts';
 import { messageRow } from './message-row.ts';
-import { PageCache } from './page-cache.ts';
 import type { SchemaRegistry } from './payload/schema/schema-registry.ts';
 import { readPage } from './read-page.ts';
 import { removeMessage } from './remove-message.ts';
@@ -35,9 +35,6 @@ export class MessageService {
   readonly #target: Target;
   readonly #listener: ActionListener;
   readonly #schemas: () => SchemaRegistry;
-  readonly #pages = new PageCache();
-  /** The schema registry against which the rows of the cached pages were validated. */
-  #registry: SchemaRegistry | null = null;
   readonly #searches: Searches;
   readonly #watched = new Map<string, Cell<StreamFacts | null>>();
 
@@ -79,11 +76,16 @@ export class MessageService {
         };
       },
       'message.count': async ({ stream, filter }) => ({ count: await this.#count(stream, filter) }),
+      'message.missing': async ({ stream, seqs }) => {
+        const facts = this.#facts(stream);
+        return {
+          seqs: facts === null ? [] : (await this.#read(facts, (reader) => findMissing(reader, facts, seqs))).result,
+        };
+      },
       'message.remove': async (what, { actor }) => {
         const { account } = this.#target.run;
         const action = { kind: 'message.remove', by: actor, ...what } as const;
         await withTimeline(this.#listener, action, () => removeMessage(account, this.#facts(what.stream), what));
-        this.#pages.clear();
         this.#target.runOrNull?.pollNow();
       },
       'message.startSearch': async ({ stream, query }) => {
@@ -164,17 +166,11 @@ export class MessageService {
 
   async #page(request: InputOf<'message.page'>): Promise<MessagePage> {
     const facts = this.#facts(request.stream);
-    const deleted = facts?.deleted ?? 0;
-    const key = JSON.stringify([facts?.created, request]);
     const registry = this.#schemas();
-    if (registry !== this.#registry) this.#pages.clear();
-    this.#registry = registry;
-    const kept = this.#pages.get(key, deleted);
-    if (kept !== null) return kept;
     const bounds = { first: facts?.first_seq ?? 1, last: facts?.last_seq ?? 0 };
     const columns = columnReader(request.columns);
     const { result, readFrom } = await this.#read(facts, (reader) => readPage(reader, request, bounds));
-    const page = {
+    return {
       from: result.from,
       to: result.to,
       rows: result.messages.map((message) => ({
@@ -183,9 +179,6 @@ export class MessageService {
       })),
       readFrom,
     };
-    // Do not cache a page at the end of the stream, because new messages will change it.
-    if (page.to < bounds.last) this.#pages.keep(key, page, deleted);
-    return page;
   }
 
   /**

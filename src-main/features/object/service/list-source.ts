@@ -18,11 +18,13 @@ const MAX_CONCURRENT = 1_000;
  * Returns a feed of a bucket's objects: first a list of all objects, then each change. Each subscriber gets its own
  * consumer. While the bucket has no leader, the list is read once from a replica.
  *
+ * @param onFirstSeq reports each rise of the stream's first sequence. A purge and an expiry send no message
  * @param isLed returns whether the bucket has a leader, as far as Jetlab knows
  */
 export function objectList(
   account: () => AccountSession,
   bucket: string,
+  onFirstSeq: (notify: (first: number) => void) => () => void,
   isLed: () => boolean,
 ): ItemSource<ObjectListItem> {
   return {
@@ -31,6 +33,8 @@ export function objectList(
       let entries = new Map<string, ObjectEntry>();
       let gone = new Set<string>();
       let owners = new NuidOwners();
+      /** The revision of each listed name, lowest first. */
+      const revisions = new Map<string, number>();
       let isListed = false;
       let isClosed = false;
       let scanned: 'no' | 'under way' | 'yes' = 'no';
@@ -84,6 +88,8 @@ export function objectList(
             const { name } = meta.entry;
             entries.delete(name);
             gone.delete(name);
+            revisions.delete(name);
+            if (!meta.deleted) revisions.set(name, meta.entry.revision);
             if (meta.deleted) gone.add(name);
             else entries.set(name, meta.entry);
             if (!meta.deleted) count += 1;
@@ -104,6 +110,7 @@ export function objectList(
           if (how === 'anew') {
             entries.clear();
             gone.clear();
+            revisions.clear();
             owners = new NuidOwners();
             isListed = false;
             count = 0;
@@ -119,10 +126,20 @@ export function objectList(
           if (!isFinal) void scan();
         },
       });
+      const stopWatching = onFirstSeq((first) => {
+        for (const [name, revision] of revisions) {
+          if (revision >= first) break;
+          revisions.delete(name);
+          entries.delete(name);
+          gone.add(name);
+        }
+        flush();
+      });
       if (!isLed()) void scan();
       return () => {
         isClosed = true;
         if (timer) clearTimeout(timer);
+        stopWatching();
         reader.close();
       };
     },

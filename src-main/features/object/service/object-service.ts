@@ -15,6 +15,7 @@ import { objectError } from '../model/errors.ts';
 import { type ObjectBucketSummary } from '../model/object.ts';
 import { createBucket, objectBuckets, replicaNodesOf, sealBucket, updateBucket } from './buckets.ts';
 import { getObject, resolveObject } from './find-object.ts';
+import { onFirstSeq } from './first-seq.ts';
 import { findOrphans, listObjects } from './leftovers.ts';
 import { objectList } from './list-source.ts';
 import { chunkSubject, streamOf } from './names.ts';
@@ -114,6 +115,7 @@ export class ObjectService {
         objectList(
           () => this.#account,
           bucket,
+          (notify) => onFirstSeq(this.#target.watch, streamOf(bucket), notify),
           () => this.#buckets.find(bucket)?.leader !== null,
         ),
       'object.get': ({ bucket, name }) => getObject(this.#account, bucket, name),

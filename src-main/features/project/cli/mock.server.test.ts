@@ -91,7 +91,7 @@ test('an assistant needs consent to stop the mock of the user, and jetlab mock e
   expect(JSON.stringify(await unasked('mocks', stop))).toContain('--allow delete');
   expect(await unasked('mocks')).toMatchObject({ mocks: [{ isRunning: true }] });
   expect(await allowed('mocks', stop)).toMatchObject({ mocks: [{ isRunning: false }] });
-  expect(await mock.ended).toMatchObject({ code: 1, err: expect.stringContaining('Payments has stopped') });
+  expect(await mock.ended).toMatchObject({ code: 0, err: expect.stringContaining('Payments has stopped') });
 
   expect(JSON.stringify(await unasked('run_requests', { paths: ['none'] }))).toContain('no file or folder none');
   expect(await allowed('run_requests', { paths: ['core.yaml'], variables: { unused: '1' } })).toMatchObject({

@@ -70,7 +70,7 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
           .finally(() => watches.forEach((stop) => stop()));
         if (end === 'down') out.remark('The lab is stopping, so the mocks have ended.');
         if (end === 'stopped') out.remark('No mock is left: a window or an assistant has stopped the last one.');
-        process.exitCode = end === 'down' ? EXIT.lostContact : end === 'stopped' ? EXIT.refused : EXIT.interrupted;
+        process.exitCode = end === 'down' ? EXIT.lostContact : end === 'stopped' ? EXIT.ok : EXIT.interrupted;
       } finally {
         for (const id of mocks.keys()) await lab.host.call('mock.stop', { id }).catch(() => undefined);
       }

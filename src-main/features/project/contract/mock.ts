@@ -20,6 +20,8 @@ export const mock = {
     input: z.object({ path, text, base: z.string().nullable() }),
     output: z.object({ version: z.string() }),
   }),
+  /** Deletes a mock file, and stops its mock. */
+  'mock.remove': command({ effect: 'local', input: z.object({ path }), output: z.null() }),
   'mock.check': command({ effect: 'local', input: z.object({ text }), output: Checked }),
   /**
    * Replaces the definition of a running mock with new file text. If the text has a mistake, the mock answers as before

@@ -13,6 +13,7 @@ import { waitFor, withLab, type Lab } from '#cli/lab.ts';
 import { codeLanguages, streamCode, type CodeLanguage } from '#features/codegen/model/config/index.ts';
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
 import { assignedFields } from '#features/config/cli/config-options.ts';
+import { storedOtherwise } from '#features/config/model/stored-otherwise.ts';
 import {
   discardOldWarning,
   permanentChanges,
@@ -168,7 +169,16 @@ async function update(
   if (effects !== '' && !cli.out.isJson) cli.out.remark(effects + undo);
   const discards = discardOldWarning(now.config, config);
   if (discards !== null && !cli.out.isJson) cli.out.remark(discards);
+  for (const line of storedOtherwise(streamFields, config, detail.config)) cli.out.remark(line);
   return detail;
+}
+
+export async function createStream(lab: Lab, cli: Cli, config: StreamConfig) {
+  const created = await lab.host.call('stream.create', config);
+  // A login may be allowed to create a stream, and not to read it.
+  const stored = await lab.host.call('stream.get', { name: config.name }).catch(() => null);
+  for (const line of stored ? storedOtherwise(streamFields, config, stored.config) : []) cli.out.remark(line);
+  return created;
 }
 
 async function apply(
@@ -182,7 +192,7 @@ async function apply(
     return 'changed';
   } catch (error) {
     if (!isJetlabError(error, 'stream-not-found')) throw error;
-    await lab.host.call('stream.create', config);
+    await createStream(lab, cli, config);
     return 'created';
   }
 }

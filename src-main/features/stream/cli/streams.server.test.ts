@@ -52,3 +52,17 @@ test('applies a stream from a file, shows it as code, backs it up, deletes and r
   expect((await lab.run('stream', 'apply', file)).err).toContain('line 3, column 3: a comma is missing');
   expect(await lab.run('stream', 'purge', 'ORDERS', '--confirm', 'x')).toMatchObject({ code: 1 });
 });
+
+test('takes no setting for a subject, and names the streams that have reserved the storage', async () => {
+  await using lab = await CliLab.up('--port-base', 'auto');
+
+  expect((await lab.run('stream', 'add', 'X', '--subjects', 'a', 'max_age=1h')).err).toContain('--max-age');
+  await lab.run('stream', 'add', 'ROOMY', '--subjects', 'roomy', '--max-bytes', '1MiB');
+  const refused = await lab.run('stream', 'add', 'X', '--subjects', 'a', '--max-bytes', '900TiB');
+
+  expect(refused.err).toContain('reserves its max_bytes even while it is empty: ROOMY 1 MiB');
+  expect(await lab.json('streams')).toMatchObject([{ name: 'ROOMY' }]);
+  expect((await lab.run('stream', 'edit', 'ROOMY', 'duplicate_window=0s')).err).toContain(
+    'has set duplicate_window to 2 min',
+  );
+});

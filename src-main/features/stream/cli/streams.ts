@@ -10,7 +10,7 @@ import { streamFields, type StreamConfig } from '#features/config/model/stream/i
 import { ledBy } from '#features/target/cli/led-by.ts';
 import { remarkHalfWildcards } from './half-wildcards.ts';
 import { usualReplicas } from './replicas.ts';
-import { addStreamFileCommands } from './stream-files.ts';
+import { addStreamFileCommands, createStream } from './stream-files.ts';
 
 /**
  * The stream fields that get a command-line option when a stream is created. `name` is left out because it is an
@@ -38,7 +38,7 @@ export function streamCommand(stream: Command, cli: () => Cli): void {
         const placement = cluster === undefined && tags === undefined ? {} : { placement: { cluster, tags } };
         const preset = { ...PRESET, num_replicas: await usualReplicas(lab) };
         const config: StreamConfig = { ...fieldValues(command, FIELDS, preset), ...placement, name: name.trim() };
-        const created = await lab.host.call('stream.create', config);
+        const created = await createStream(lab, cli(), config);
         cli().out.answer(created, () => `Created ${created.name}${ledBy(created.leader)}.`);
         remarkHalfWildcards(cli(), config.subjects ?? []);
       }),

@@ -74,6 +74,12 @@ export const stream = {
    * subscriber.
    */
   'stream.move': topic({ past: 'none', params: Named, value: StreamMove.nullable() }),
+  /** A text that changes whenever the configuration of a stream, or of one of its consumers, does. */
+  'stream.configVersion': topic({
+    past: 'none',
+    params: Named.extend({ consumer: z.string().nullable() }),
+    value: z.string(),
+  }),
   'stream.cancelMove': command({ effect: 'write', input: Named, output: z.null() }),
   /** Returns what would be lost if the stream were deleted, purged or sealed. Changes nothing. */
   'stream.losses': command({

@@ -7,7 +7,7 @@ const catalogue = {
   }),
   'changed-meanwhile': (d: { what: string; fields: string[] }) => ({
     message: `Somebody else has changed ${d.what} in the meantime: ${d.fields.join(', ')}.`,
-    help: 'Look at the new values, then make your change again. Your change was not saved.',
+    help: 'Your change was not saved. Look at the new values, then apply it again.',
   }),
   'stream-offline': (d: { stream: string; down: string[]; needed: number }) => ({
     message: `${d.stream} has no leader: ${d.down.join(' and ')} ${d.down.length === 1 ? 'is' : 'are'} down.`,

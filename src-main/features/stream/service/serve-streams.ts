@@ -15,7 +15,8 @@ import { fullPath } from '#platform/workspace/files/full-path.ts';
 import { stream as streamPart } from '../contract/stream.ts';
 import { describeAfterDeletion, describeAfterRestore } from '../model/broken-copies.ts';
 import type { ConsumerSummary } from '../model/consumer.ts';
-import { type Losses, type StreamDetail, type StreamSummary } from '../model/stream.ts';
+import type { Losses, Purge, StreamDetail, StreamSummary } from '../model/stream.ts';
+import { configVersion } from './config-version.ts';
 import { createStream } from './create-stream.ts';
 import { deletedSequences } from './deleted-sequences.ts';
 import { lostMessages, maxUnprocessed, type Loss } from './losses.ts';
@@ -134,6 +135,7 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       return describeAfterRestore(origin, Number(file.state['last_seq']) || 0, await copiers(origin));
     },
     'stream.move': ({ name }) => moveSource(async () => (await readStream(up(name), name)).move),
+    'stream.configVersion': ({ name, consumer }) => configVersion(target.watch, name, consumer),
     'stream.cancelMove': async ({ name }) => {
       requireVersion(target, 'cancelling a move', '2.15.0');
       const context = {
@@ -159,15 +161,19 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       requireConfirmed(confirm, name);
       const account = up(name);
       const run = async () => {
-        const snapshot = await snapshots.takeBefore(name, 'purged');
+        const snapshot = await snapshots.takeBefore(name, ['purged', ...purgeWords(purge)].join(' '));
         const messages = await snapshots.forgetIfRefused(snapshot, () => purgeStream(account, name, purge));
         target.runOrNull?.pollNow();
         return { messages, snapshot };
       };
-      return parts.runAction({ kind: 'stream.purge', by: actor, stream: name }, run, ({ messages, snapshot }) => ({
-        purged: messages,
-        ...(snapshot && { snapshot }),
-      }));
+      return parts.runAction(
+        { kind: 'stream.purge', by: actor, stream: name, part: purgeWords(purge).join(' ') },
+        run,
+        ({ messages, snapshot }) => ({
+          purged: messages,
+          ...(snapshot && { snapshot }),
+        }),
+      );
     },
     'stream.seal': ({ name, confirm }, { actor }) => {
       requireConfirmed(confirm, name);
@@ -253,4 +259,11 @@ function withOfflineOwner(refusal: unknown, groups: readonly RaftGroup[]): unkno
   if (!isJetlabError(refusal, 'subject-overlap') || refusal.details.other === null) return refusal;
   const why = whyDown(groups, refusal.details.other);
   return why === null ? refusal : natsError('subject-overlap', { ...refusal.details, down: why.details.down });
+}
+
+/** Which messages a purge deletes; nothing if it deletes all. */
+function purgeWords({ subject, before, keep }: Purge): string[] {
+  return [subject && `on ${subject}`, before && `below ${before}`, keep && `except for the newest ${keep}`].filter(
+    (words) => typeof words === 'string' && words !== '',
+  ) as string[];
 }

@@ -75,7 +75,7 @@ export function formatAction(action: TimelineAction, groupLabel: (id: string) =>
     case 'stream.seal':
     case 'stream.restore':
     case 'stream.remove': {
-      const done = DONE[action.kind];
+      const done = `${DONE[action.kind]}${action.part ? ` ${action.part}` : ''}`;
       return { title: `${action.stream} ${done}`, text: `Stream ${action.stream} was ${done}${by}.` };
     }
     case 'message.remove': {

@@ -1,8 +1,10 @@
 import type { PointName } from '#features/cluster/model/points.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { startNode } from '#renderer/actions/lab/index.ts';
-import { useTopic } from '#renderer/host/index.ts';
+import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { Slot } from '#renderer/state/slots.tsx';
+import { useTimeline } from '#renderer/state/timeline.ts';
+import { count, counted } from '#renderer/ui/figures.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { length } from '#renderer/ui/times.ts';
 import { PointRing } from '../point/index.ts';
@@ -21,17 +23,22 @@ function Guide({ begunAt, stream }: { begunAt: number; stream: string }) {
   const faults = useTopic('fault.injections', null) ?? [];
   const load = useTopic('load.status', null);
   const nodes = useTopic('lab.snapshot', null)?.nodes ?? [];
-  const step = failoverStep(begunAt, { group, faults, load });
+  const elections = useTimeline((state) => state.log.events).filter(
+    (event) => event.kind === 'leader.elected' && event.group === group?.id,
+  );
+  const step = failoverStep(begunAt, { group, faults, load, elections });
   if (step === null || load?.at !== 'running' || load.plan.stream !== stream) return null;
   return (
     <div className={styles.guide} role="status" aria-label="Failover guide">
-      <p className="grow">{wordsOf(step, stream)}</p>
+      <p className="grow">
+        {wordsOf(step, stream)} {step.at === 'over' && <ReadBack key={step.kill} />}
+      </p>
       {step.at === 'kill' && (
         <PointRing points={[`node.${step.leader}.kill` as PointName]} label="Hold to kill" onTaken={ignore} />
       )}
       {step.at === 'over' && (
         <>
-          {nodes.some(({ name }) => name === step.killed) && (
+          {nodes.some(({ name, state }) => name === step.killed && state.at !== 'ready') && (
             <ActionButton action={startNode} context={{ node: step.killed }} size="sm" />
           )}
           <Slot name="failover.more" />
@@ -47,6 +54,18 @@ function Guide({ begunAt, stream }: { begunAt: number; stream: string }) {
   );
 }
 
+/** The point of a failover: no acked message is missing. */
+function ReadBack() {
+  const { answer, error, isCurrent } = useAnswer('load.readBack', null);
+  if (!isCurrent) return 'Jetlab reads the acked messages back …';
+  if (error) return `Jetlab could not read the acked messages back: ${error.message}`;
+  if (!answer?.checked) return 'This stream removes messages by itself, so Jetlab cannot read them back.';
+  const { acked, checked, missing } = answer;
+  if (missing > 0)
+    return <b className="text-down">{`${count(missing)} of ${counted(checked, 'acked message')} are missing.`}</b>;
+  return `${counted(acked, 'message')} had been acked by then, and ${checked < acked ? `the newest ${count(checked)}` : 'all'} were read back.`;
+}
+
 const ignore = () => undefined;
 
 function wordsOf(step: FailoverStep, stream: string): string {
@@ -56,8 +75,12 @@ function wordsOf(step: FailoverStep, stream: string): string {
     case 'follower':
       return `${step.killed} did not lead ${stream}, so publishing goes on. Start ${step.killed}, then kill ${step.leader}.`;
     case 'election':
-      return `${step.killed} is dead. The other nodes elect a new leader, which takes 4 to 9 s. Publishers wait.`;
+      return `${step.killed === null ? 'The' : `${step.killed} is dead. The other`} nodes elect a leader, which takes 4 to 9 s. Publishers wait.`;
+    case 'no-quorum':
+      return `Too many nodes are dead to elect a leader of ${stream}. Start one of them.`;
+    case 'other':
+      return `A fault is set: ${step.fault}. Clear it to go on with the guide.`;
     case 'over':
-      return `${step.leader} leads ${stream} now. Publishers waited ${length(step.waitedMs)}.`;
+      return `${step.leader} leads ${stream} now. ${step.waitedMs === null ? 'The load had no gap' : `Publishers waited ${length(step.waitedMs)}`}.`;
   }
 }

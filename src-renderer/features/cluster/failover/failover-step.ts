@@ -5,32 +5,49 @@ import type { RaftGroup } from '#broker/cluster/raft/model/raft.ts';
 
 export type FailoverStep =
   | { at: 'kill'; leader: NodeName }
-  /** A node other than the leader was killed, so there is no election. */
+  /** A node other than the leader is dead, so there is no election. */
   | { at: 'follower'; killed: NodeName; leader: NodeName }
-  | { at: 'election'; killed: NodeName }
-  | { at: 'over'; killed: NodeName; leader: NodeName; waitedMs: number };
+  /** `killed` is `null` if no killed node is still dead. */
+  | { at: 'election'; killed: NodeName | null }
+  | { at: 'no-quorum' }
+  /** A fault other than a kill is set. */
+  | { at: 'other'; fault: string }
+  /** `waitedMs` is `null` if the load had no gap. */
+  | { at: 'over'; kill: string; killed: NodeName; leader: NodeName; waitedMs: number | null };
 
 interface Seen {
   group: RaftGroup | undefined;
   faults: readonly Injection[];
   load: LoadStatus | undefined;
+  /** The elections of the group with their winners, oldest first. */
+  elections: readonly { at: number; node: NodeName | null }[];
 }
 
 /**
- * Returns the current step of the failover that began at `begunAt`. `null` if the stream has no leader yet, or if there
- * is no load.
+ * The step of the failover that began at `begunAt`. It is about the latest fault alone, and about the load that runs
+ * now. `null` without a load.
  */
-export function failoverStep(begunAt: number, { group, faults, load }: Seen): FailoverStep | null {
+export function failoverStep(begunAt: number, { group, faults, load, elections }: Seen): FailoverStep | null {
   if (!group || !load || load.at === 'idle') return null;
   const { leader } = group;
-  const kills = faults.filter((fault) => fault.recipe.kind === 'node.kill' && fault.startedAt >= begunAt);
-  for (const { nodes, startedAt, endedAt } of kills.toSorted((a, b) => b.startedAt - a.startedAt)) {
-    const killed = nodes[0];
-    if (killed === undefined) continue;
-    const gap = load.gaps.find((gap) => (gap.endedAt ?? Infinity) >= startedAt);
-    if (leader === null || leader === killed || (gap && gap.endedAt === null)) return { at: 'election', killed };
-    if (gap?.endedAt != null) return { at: 'over', killed, leader, waitedMs: gap.lengthMs };
-    if (endedAt === null) return { at: 'follower', killed, leader };
-  }
-  return leader === null ? null : { at: 'kill', leader };
+  const other = faults.find(({ recipe, endedAt }) => recipe.kind !== 'node.kill' && endedAt === null);
+  if (other) return { at: 'other', fault: other.title };
+  const [last] = faults
+    .filter(({ startedAt }) => startedAt >= Math.max(begunAt, load.startedAt))
+    .toSorted((a, b) => b.startedAt - a.startedAt);
+  const killed = last?.recipe.kind === 'node.kill' ? last.nodes[0] : undefined;
+  const dead = faults.flatMap(({ nodes, endedAt }) => (endedAt === null ? nodes : []));
+  const running = group.members.filter(({ node }) => !dead.includes(node));
+  if (running.length < group.quorum.needed) return { at: 'no-quorum' };
+  if (leader === null || dead.includes(leader))
+    return { at: 'election', killed: dead.find((node) => node === killed) ?? null };
+  if (last === undefined || killed === undefined) return { at: 'kill', leader };
+
+  const until = last.endedAt ?? Infinity;
+  const before = elections.findLast(({ at }) => at < last.startedAt);
+  const hasLed = before ? before.node === killed : elections.length > 0;
+  if (!hasLed) return dead.includes(killed) ? { at: 'follower', killed, leader } : { at: 'kill', leader };
+  const gap = load.gaps.find(({ startedAt, endedAt }) => (endedAt ?? Infinity) >= last.startedAt && startedAt <= until);
+  if (gap?.endedAt === null) return { at: 'election', killed: dead.includes(killed) ? killed : null };
+  return { at: 'over', kill: last.id, killed, leader, waitedMs: gap?.lengthMs ?? null };
 }

@@ -23,13 +23,13 @@ export function FirstSteps({ lab, steps }: { lab: LabSnapshot; steps: readonly F
       {steps.includes('connect') && <Connect lab={lab} />}
       {steps.includes('draw') && (
         <Step title="Design before it is live">
-          <p>Draw services, subjects and streams. Play runs the drawing on these nodes, and counts what gets lost.</p>
+          <p>Draw services, subjects and streams, and play them on these nodes.</p>
           <Slot name="steps.draw" onDone={() => finishFirstSteps(host, ['draw'])} />
         </Step>
       )}
       {steps.includes('failover') && (
         <Step title="See a failover">
-          <p>Kill the leader of a stream under load. Watch the election, and how long the publishers wait.</p>
+          <p>Kill the leader of a stream under load, and watch the election.</p>
           <ActionButton action={showFailover} context={null} words="label" />
         </Step>
       )}

@@ -1,9 +1,20 @@
 import type { Size } from '#renderer/ui/use-size.ts';
-import { CARD, LABEL_HEIGHT, LOW_CARD_HEIGHT, TUCK, type Box, type LinkLine, type TopologyGeometry } from './boxes.ts';
+import {
+  CARD,
+  LABEL_HEIGHT,
+  LOW_CARD_HEIGHT,
+  TUCK,
+  type Box,
+  type LinkLine,
+  type Point,
+  type TopologyGeometry,
+} from './boxes.ts';
 import { layoutRing, ringHeight } from './layout-ring.ts';
 
 const LEGEND_HEIGHT = 40;
 const CORNER_WIDTH = 296;
+/** The height of the load panel with its lowest chart. */
+const LOAD_HEIGHT = 140;
 /** Above this width, the triangle of nodes stops growing and is centred. */
 const MAX_CONTENT = 1480;
 /** The smallest gap between the two rows of node cards at which the link labels do not overlap the cards. */
@@ -97,12 +108,14 @@ export function layoutTopology(
   const bottomGap = Math.min(80, Math.max(foot, isProjectorLayout ? 0 : height * 0.119));
   const bottomTop = Math.max(top + cardHeight + MIN_ROW_GAP, height - bottomGap - cardHeight);
   const cards = placeCards(nodes, { left: left + pad, width: content - 2 * pad, top, bottomTop, centre, cardHeight });
-  const lines = links.flatMap((link) => drawLink(link, cards, centre));
 
   const rowGap = bottomTop - top - cardHeight;
   const middle = top + cardHeight + rowGap / 2;
   // The corner panels must end above the link labels below them.
-  const cornerHeight = Math.min(bottomTop - top - 12, middle - LABEL_HEIGHT / 2 - 8 - top);
+  const clearance = LABEL_HEIGHT / 2 + 8;
+  const labelY = isProjectorLayout ? middle : Math.max(middle, top + LOAD_HEIGHT + clearance);
+  const lines = links.flatMap((link) => drawLink(link, cards, { x: centre, y: labelY }));
+  const cornerHeight = Math.min(bottomTop - top - 12, labelY - clearance - top);
   const between = content - 2 * pad - 2 * CARD.width;
   const form = rowGap >= FULL_CALLOUT_GAP ? 'full' : 'strip';
   const calloutWidth = form === 'full' ? 242 : 240;
@@ -153,7 +166,8 @@ function placeCards(nodes: string[], rows: Rows): TopologyGeometry['cards'] {
   return nodes.flatMap((node, i) => (corners[i] ? { node, ...corners[i], ...CARD, height: rows.cardHeight } : []));
 }
 
-function drawLink(link: LinkEnds, cards: TopologyGeometry['cards'], centre: number): LinkLine[] {
+/** @param centre the middle of the view, at the height of the labels between the rows */
+function drawLink(link: LinkEnds, cards: TopologyGeometry['cards'], centre: Point): LinkLine[] {
   const a = cards.find((c) => c.node === link.from);
   const b = cards.find((c) => c.node === link.to);
   if (!a || !b) return [];
@@ -171,12 +185,11 @@ function alongRow(id: string, a: Box, b: Box): LinkLine {
   return { id, from, to, label: { x: (from.x + to.x) / 2, y } };
 }
 
-function acrossRows(id: string, upper: Box, lower: Box, centre: number): LinkLine {
+function acrossRows(id: string, upper: Box, lower: Box, { x: centre, y }: Point): LinkLine {
   const lowerMiddle = lower.x + lower.width / 2;
   const side = Math.sign(lowerMiddle - centre);
   const from = { x: upper.x + upper.width / 2 + side * 82, y: upper.y + upper.height - TUCK };
   const to = { x: lowerMiddle, y: lower.y + TUCK };
-  const y = (upper.y + upper.height + lower.y) / 2;
   const share = (y - from.y) / (to.y - from.y);
   return { id, from, to, label: { x: from.x + share * (to.x - from.x), y } };
 }

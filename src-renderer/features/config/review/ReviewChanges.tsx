@@ -14,15 +14,14 @@ interface ReviewChangesProps<Step extends string> {
   notes: Readonly<Record<string, ChangeNote>>;
   problems: readonly FormProblem[];
   error: ErrorData | null;
-  onReload: () => void;
 }
 
 /** The last step of an edit, which shows the old and new values and their problems. */
 export function ReviewChanges<Step extends string>(props: ReviewChangesProps<Step>) {
-  const { name, fields, draft, notes, problems, error, onReload } = props;
+  const { name, fields, draft, notes, problems, error } = props;
   return (
     <>
-      {error && <UnreadNote error={error} onReload={onReload} />}
+      {error && <ErrorNote error={error} />}
       <ChangeTable
         label={`Changes to ${name}`}
         fields={fields}

@@ -1,14 +1,15 @@
 import { useEffect, useState } from 'react';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
+import { streamError } from '#features/stream/model/errors.ts';
 import { useHost, useWork } from '#renderer/host/index.ts';
 import { useUnsaved } from '#renderer/ui/unsaved.ts';
-import { sameValue } from '../config-draft.ts';
+import { rebased, sameValue, type Config } from '../config-draft.ts';
 import { createDraft } from '../draft-store.ts';
 
 /**
  * Holds the form's draft for editing an existing stream or consumer. The draft starts as the configuration on the
- * server. `reload` reads that configuration again and discards the edits.
+ * server. `reload` tries again if that could not be read. `merged` reads it again, and puts the edits on top.
  *
  * @param first the step that the form begins with
  */
@@ -40,5 +41,14 @@ export function useEdit<K extends 'stream.get' | 'consumer.get', Step extends st
       isWanted = false;
     };
   }, [host, read, key, useDraft, reads, setError]);
-  return { useDraft, detail, isBusy, error, run, reload: () => setReads(reads + 1) };
+  /** @throws JetlabError `changed-meanwhile` if somebody has given an edited field another value. The draft then has both */
+  const merged = async (): Promise<{ now: OutputOf<K>; config: Config }> => {
+    const now: OutputOf<K> = await host.call(read, input);
+    const { config, clashes } = rebased(useDraft.getState(), now.config);
+    setDetail(now);
+    useDraft.setState({ config, base: now.config });
+    if (clashes.length > 0) throw streamError('changed-meanwhile', { what: input.name, fields: clashes });
+    return { now, config };
+  };
+  return { useDraft, detail, merged, isBusy, error, run, reload: () => setReads(reads + 1) };
 }

@@ -16,7 +16,7 @@ import { consumerGroups } from '../consumer-menu.ts';
 import { troubleKind } from '../list/consumer-view.ts';
 import { ConsumersSkeleton } from '../list/ConsumersSkeleton.tsx';
 import { EditConsumer } from '../wizard/EditConsumer.tsx';
-import { consumerTabs } from './consumer-tabs.tsx';
+import { ConsumerTabContent, consumerTabs } from './consumer-tabs.tsx';
 import styles from './ConsumerDetail.module.css';
 
 interface ConsumerDetailProps {
@@ -98,7 +98,9 @@ export function ConsumerDetail({ stream, name, tab, consumer, isKnown }: Consume
           <ActionButton action={deleteConsumer} context={context} size="sm" words="label" />
         </span>
       </header>
-      {currentTab && <currentTab.component consumer={consumer} />}
+      {currentTab && (
+        <ConsumerTabContent key={`${group} ${consumer.created}`} consumer={consumer} current={currentTab.id} />
+      )}
     </div>
   );
 }

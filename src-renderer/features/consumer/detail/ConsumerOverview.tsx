@@ -1,4 +1,3 @@
-import { useEffect, useState } from 'react';
 import { consumerGroupId } from '#broker/cluster/raft/model/raft-view.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
@@ -14,7 +13,7 @@ import { resumeConsumer, unpinConsumer } from '../consumer-actions.tsx';
 import { ConsumerFacts } from '../list/ConsumerFacts.tsx';
 import { RedeliverySchedule } from '../RedeliverySchedule.tsx';
 import styles from './ConsumerOverview.module.css';
-import { ratesOf, withSample, type DeliverySample, type DeliveryRates } from './delivery-rates.ts';
+import type { DeliveryRates } from './delivery-rates.ts';
 import { PositionLine } from './PositionLine.tsx';
 import { useConsumerConfig } from './use-consumer-config.ts';
 
@@ -28,10 +27,9 @@ const WORTH_A_NOTE = 3;
  * The Overview tab of a consumer. It shows the consumer's position in the stream, its figures and replicas, and what
  * happens to a message that gets no ack.
  */
-export function ConsumerOverview({ consumer }: { consumer: ConsumerSummary }) {
+export function ConsumerOverview({ consumer, rates }: { consumer: ConsumerSummary; rates: DeliveryRates | null }) {
   const now = useNow(1_000);
   const stream = useTopic('stream.list', null)?.find((item) => item.name === consumer.stream);
-  const rates = useDeliveryRates(consumer);
   const config = useConsumerConfig(consumer);
   const { figures } = consumer;
   const acks = consumer.ack_policy !== 'none';
@@ -74,7 +72,7 @@ export function ConsumerOverview({ consumer }: { consumer: ConsumerSummary }) {
       <Panel title="Figures">
         <ConsumerFacts consumer={consumer} now={now} />
       </Panel>
-      <Panel title="Deliveries" end="over the last minute">
+      <Panel title="Deliveries" end={rates && `over the last ${Math.round(rates.seconds)} s`}>
         <Facts
           rows={[
             ['Delivered', rates ? `${figure(rates.deliveredPerSecond)} a second` : '–'],
@@ -140,23 +138,4 @@ function figure(value: number): string {
 
 function perMinute(value: number | undefined): string {
   return value === undefined ? 'unknown' : `${figure(value)} a minute`;
-}
-
-/**
- * Samples a consumer's counters while the component is shown, and returns its delivery rates over at most the last
- * minute. Returns `null` during the first second.
- */
-function useDeliveryRates({ stream, name, figures }: ConsumerSummary): DeliveryRates | null {
-  const [looks, setLooks] = useState<readonly DeliverySample[]>([]);
-  const consumerSeq = figures.delivered.consumer_seq;
-  const streamSeq = figures.delivered.stream_seq;
-  const floor = figures.ack_floor.stream_seq;
-  const naks = useTopic('consumer.naks', { stream, name })?.naks ?? null;
-  useEffect(() => {
-    const addSample = () => setLooks((old) => withSample(old, { at: Date.now(), consumerSeq, streamSeq, floor, naks }));
-    addSample();
-    const timer = setInterval(addSample, 1_000);
-    return () => clearInterval(timer);
-  }, [consumerSeq, streamSeq, floor, naks]);
-  return ratesOf(looks);
 }

@@ -9,6 +9,8 @@ export interface DeliverySample {
 }
 
 export interface DeliveryRates {
+  /** How long the samples reach back. */
+  seconds: number;
   deliveredPerSecond: number;
   ackedPerSecond: number;
   /**
@@ -52,6 +54,7 @@ export function ratesOf(samples: readonly DeliverySample[]): DeliveryRates | nul
   const naks = first.naks === null || last.naks === null ? null : last.naks - first.naks;
   const perMinute = (count: number) => (count * 60) / seconds;
   return {
+    seconds,
     deliveredPerSecond: delivered / seconds,
     ackedPerSecond: Math.max(0, last.floor - first.floor) / seconds,
     redeliveredPerMinute: perMinute(again),

@@ -1,9 +1,10 @@
 import type { ConsumerConfig } from '#features/config/model/consumer/index.ts';
 import type { ConsumerSummary } from '#features/stream/model/consumer.ts';
-import { useAnswer } from '#renderer/host/index.ts';
+import { useFreshAnswer, useTopic } from '#renderer/host/index.ts';
 
-/** The configuration of a consumer, read once, and again if the consumer was recreated. `null` until it has arrived. */
-export function useConsumerConfig({ stream, name, created }: ConsumerSummary): ConsumerConfig | null {
+/** The present configuration of a consumer; `null` until it has arrived. */
+export function useConsumerConfig({ stream, name }: ConsumerSummary): ConsumerConfig | null {
+  const version = useTopic('stream.configVersion', { name: stream, consumer: name });
   // Ignore a failure of the call: the figures from the consumer list are enough, and the list shows the reason.
-  return useAnswer('consumer.get', { stream, name }, { again: created }).answer?.config ?? null;
+  return useFreshAnswer('consumer.get', { stream, name }, version ?? '').answer?.config ?? null;
 }

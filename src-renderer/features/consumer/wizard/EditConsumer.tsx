@@ -6,6 +6,7 @@ import {
   filtersOf,
   type ConsumerConfig,
 } from '#features/config/model/consumer/index.ts';
+import { storedOtherwise } from '#features/config/model/stored-otherwise.ts';
 import { changedNames, refusalsOf, ReviewChanges, useEdit } from '#renderer/features/config/index.ts';
 import { useAnswer, useHost } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
@@ -32,7 +33,7 @@ interface EditConsumerProps {
 /** Edits a consumer's configuration: the form, then a comparison of old and new, then the update. */
 export function EditConsumer({ stream, name }: EditConsumerProps) {
   const host = useHost();
-  const { useDraft, detail, isBusy, error, run, reload } = useEdit(
+  const { useDraft, isBusy, error, run, merged } = useEdit(
     'consumer.get',
     { stream, name },
     'delivery' as ConsumerStep,
@@ -54,10 +55,16 @@ export function EditConsumer({ stream, name }: EditConsumerProps) {
   const back = consumerPath(stream, name, 'config');
   const submit = () =>
     run(async () => {
+      const { now, config: next } = await merged();
       await deadLetters.make();
-      const revision = detail?.revision ?? null;
-      await host.call('consumer.update', { stream, config, revision, keepsMessages: canKeep && keepsMessages });
-      toast({ tone: 'plain', icon: 'users', title: `${name} changed` });
+      const stored = await host.call('consumer.update', {
+        stream,
+        config: next as ConsumerConfig,
+        revision: now.revision,
+        keepsMessages: canKeep && keepsMessages,
+      });
+      const text = storedOtherwise(consumerFields, next, stored.config).join(' ');
+      toast({ tone: text === '' ? 'plain' : 'late', icon: 'users', title: `${name} changed`, text });
       navigate(back);
     });
   if (!draft.hasBegun)
@@ -106,7 +113,6 @@ export function EditConsumer({ stream, name }: EditConsumerProps) {
             notes={changes.notes}
             problems={problems}
             error={error}
-            onReload={reload}
           />
           {lost !== null && (
             <InterestLossNote stream={stream} change={change} losses={lost}>

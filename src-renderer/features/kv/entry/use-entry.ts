@@ -70,9 +70,9 @@ export function useEntry(options: { bucket: string; key: string; from: 'any' | '
     return () => clearTimeout(timer);
   }, [bucket, key, from]);
 
-  // Reload the value shortly after another client has written the key, unless the user is editing it.
+  // Reload the value shortly after another client has written or purged the key, unless the user is editing it.
   const follow = useEffectEvent(() => {
-    if (!hasEdit && newest > baseRevision && reading.at !== 'loading') void load();
+    if (!hasEdit && newest !== baseRevision && reading.at !== 'loading') void load();
   });
   useEffect(() => {
     const timer = setTimeout(() => follow(), FOLLOW_MS);

@@ -29,8 +29,8 @@ export function useHistory(options: { bucket: string; key: string; from: 'any' |
   };
   const refresh = useEffectEvent(() => {
     // If the replica does not have the newest revision yet, read from the leader.
-    const isBehind = (read.revisions?.[0]?.revision ?? 0) < newest;
-    if (read.revisions === null || isBehind) void load(read.revisions === null ? from : 'leader');
+    const differs = (read.revisions?.[0]?.revision ?? 0) !== newest;
+    if (read.revisions === null || differs) void load(read.revisions === null ? from : 'leader');
   });
   useEffect(() => {
     const timer = setTimeout(() => refresh(), newest === 0 ? 0 : SOON_MS);

@@ -206,8 +206,7 @@ function ListingLine({
 function formatNothing(search: string, pattern: string, store: KeyStore, showsGone: boolean): string {
   if (search !== '') return `No key contains “${search}”.`;
   if (pattern !== '>') return `No key matches ${pattern}.`;
-  if (!showsGone && store.tree.root.gone > 0)
-    return `All keys are deleted (${counted(store.tree.root.gone, 'marker')}).`;
+  if (!showsGone && store.tree.root.gone > 0) return 'All keys are deleted or have expired.';
   return 'This bucket has no keys yet. Create one to see it here.';
 }
 

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import type { MessageDetail, StreamFacts } from '#features/message/model/message.ts';
 import { ActionButton, ActionMenu } from '#renderer/actions/index.ts';
 import { ShowTrace } from '#renderer/state/ShowTrace.tsx';
@@ -7,12 +8,14 @@ import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { SubjectText } from '../list/SubjectText.tsx';
 import { messageGroups, publishAgain } from '../message-menu.ts';
 import styles from '../messages.module.css';
 import { PayloadView } from '../payload/index.ts';
 import { storedFull } from '../stored-time.ts';
+import { useMissing } from '../use-missing.ts';
 import { DeleteMessage } from './DeleteMessage.tsx';
 import { useMessage } from './use-message.ts';
 import { WhatEndsIt, WhyItIsGone } from './WhatEndsIt.tsx';
@@ -29,7 +32,11 @@ interface MessagePanelProps {
 /** The panel for the selected message. It shows the message's headers, payload and replicas, and its actions. */
 export function MessagePanel({ facts, seq, isBase, onCompare, onRemoved }: MessagePanelProps) {
   const { stream } = facts;
-  const loaded = useMessage(stream, seq);
+  const isGone = useMissing(facts, [seq]).has(seq);
+  // A message that leaves the stream stays readable here. One that comes, or comes back, is loaded.
+  const [arrivals, setArrivals] = useState({ isGone, count: 0 });
+  if (isGone !== arrivals.isGone) setArrivals({ isGone, count: arrivals.count + Number(!isGone) });
+  const loaded = useMessage(stream, seq, arrivals.count);
   const before = Math.max(0, facts.last_seq - seq);
   return (
     <>
@@ -40,7 +47,7 @@ export function MessagePanel({ facts, seq, isBase, onCompare, onRemoved }: Messa
         {loaded.at === 'ready' && (
           <Actions stream={stream} message={loaded.message} isBase={isBase} onCompare={onCompare} />
         )}
-        {loaded.at === 'ready' && <DeleteMessage facts={facts} seq={seq} onRemoved={onRemoved} />}
+        {loaded.at === 'ready' && !isGone && <DeleteMessage facts={facts} seq={seq} onRemoved={onRemoved} />}
       </header>
       {loaded.at === 'refused' &&
         (loaded.error.code === 'message-not-found' ? (
@@ -52,6 +59,11 @@ export function MessagePanel({ facts, seq, isBase, onCompare, onRemoved }: Messa
             <ErrorNote error={loaded.error} />
           </div>
         ))}
+      {loaded.at === 'ready' && isGone && (
+        <div className={styles.note}>
+          <Note kind="late" title={`Message ${count(seq)} is no longer in ${stream}`} role="status" />
+        </div>
+      )}
       {loaded.at === 'ready' && <Body stream={stream} message={loaded.message} />}
     </>
   );

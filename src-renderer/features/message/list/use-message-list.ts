@@ -3,10 +3,21 @@ import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { MessageRow, ReadFrom, StreamFacts } from '#features/message/model/message.ts';
 import { useHost } from '#renderer/host/index.ts';
-import { forget, learn, NOTHING, rowAt, type Known } from './known-messages.ts';
+import { forget, rowAt } from './known-messages.ts';
 import { heightOf, linesBack, linesFrom, marksOf, type Source } from './list-items.ts';
+import { countAbove, nothingLoaded, stillValid, withPage } from './loaded-messages.ts';
 import { planRead } from './plan-read.ts';
-import { around, atEnd, atStart, placeItems, revealed, scrolled, type Anchor, type Order } from './view-window.ts';
+import {
+  around,
+  atEnd,
+  atStart,
+  clamped,
+  placeItems,
+  revealed,
+  scrolled,
+  type Anchor,
+  type Order,
+} from './view-window.ts';
 
 const PAGE = 200;
 const FOLLOW_MS = 250;
@@ -21,8 +32,8 @@ export interface MessageList {
   readFrom: ReadFrom | null;
   error: ErrorData | null;
   isFollowing: boolean;
-  /** The number of sequences that are newer than the top line of the view. Always 0 in oldest-first order. */
-  newer: number;
+  /** How many messages lie above the view in newest-first order; `null` if they are not loaded and cannot be counted. */
+  newer: number | null;
   setHeight: (height: number) => void;
   scrollBy: (px: number) => void;
   /** Scrolls so that a sequence is in the upper third of the view. */
@@ -58,8 +69,10 @@ export function useMessageList(options: {
   // Loaded pages are valid only for one filter and one set of columns, so they are discarded when either changes. The
   // scroll position stays.
   const scope = JSON.stringify([filter, columnKey, withPreview]);
-  const [learnt, setLearnt] = useState<{ scope: string; known: Known }>({ scope, known: NOTHING });
-  const known = learnt.scope === scope ? learnt.known : NOTHING;
+  const [loaded, setLoaded] = useState(() => nothingLoaded(scope, facts));
+  const present = stillValid(loaded, scope, facts);
+  if (present !== loaded) setLoaded(present);
+  const { known, fresh, removed } = present;
   const [order, setOrderState] = useState<Order>('newest');
   const [anchor, setAnchor] = useState<Anchor>(() => ({
     seq: options.startAt ?? facts.last_seq,
@@ -72,7 +85,6 @@ export function useMessageList(options: {
   const [error, setError] = useState<ErrorData | null>(null);
   const [attempt, setAttempt] = useState(0);
   const inFlight = useRef(new Set<string>());
-  const wantedScope = useRef('');
 
   const lastKnown = known.at(-1)?.to ?? 0;
   const last = Math.max(facts.last_seq, lastKnown);
@@ -86,7 +98,7 @@ export function useMessageList(options: {
 
   const read = useCallback(
     async (seq: number, towards: 'newer' | 'older', limit = PAGE) => {
-      const key = `${seq} ${towards} ${filter} ${columnKey}`;
+      const key = `${seq} ${towards} ${scope} ${removed}`;
       if (inFlight.current.has(key)) return null;
       inFlight.current.add(key);
       try {
@@ -100,9 +112,7 @@ export function useMessageList(options: {
           columns: wanted,
           withPreview,
         });
-        // Ignores a late page for the previous filter.
-        if (wantedScope.current !== scope) return null;
-        setLearnt((old) => ({ scope, known: learn(old.scope === scope ? old.known : NOTHING, page, seq) }));
+        setLoaded((old) => withPage(old, { scope, removed }, page, seq));
         setReadFrom(page.readFrom);
         setError(null);
         return page;
@@ -113,20 +123,17 @@ export function useMessageList(options: {
         inFlight.current.delete(key);
       }
     },
-    [host, facts.stream, filter, columnKey, withPreview, scope],
+    [host, facts.stream, filter, columnKey, withPreview, scope, removed],
   );
 
-  useEffect(() => {
-    wantedScope.current = scope;
-  }, [scope]);
   // Loads the missing messages in view. Retries a little later after a failure, because an election may be running.
   useEffect(() => {
     if (facts.messages === 0 && last < first) return undefined;
-    const plan = planRead(source, order, standing, height, PAGE);
+    const plan = planRead({ ...source, known: fresh }, order, standing, height, PAGE);
     if (plan === null) return undefined;
     const timer = setTimeout(() => void read(plan.seq, plan.towards), error === null ? 0 : RETRY_MS);
     return () => clearTimeout(timer);
-  }, [source, order, standing, height, read, error, attempt, facts.messages, first, last]);
+  }, [source, fresh, order, standing, height, read, error, attempt, facts.messages, first, last]);
 
   // Reads the newest messages. If the view is far behind, this skips the messages in between, which are read when the
   // user scrolls there.
@@ -165,7 +172,7 @@ export function useMessageList(options: {
     readFrom,
     error,
     isFollowing,
-    newer: isAtNewest || order === 'oldest' ? 0 : Math.max(0, last - standing.seq),
+    newer: isAtNewest || order === 'oldest' ? 0 : countAbove(present, facts, filter !== null, standing.seq),
     setHeight,
     scrollBy(px) {
       setFollowing(false);
@@ -190,7 +197,7 @@ export function useMessageList(options: {
       setAnchor(END);
       setFollowing(true);
     },
-    forget: (seq) => setLearnt((old) => ({ ...old, known: forget(old.known, seq) })),
+    forget: (seq) => setLoaded((old) => ({ ...old, known: forget(old.known, seq), fresh: forget(old.fresh, seq) })),
     rowOf: (seq) => rowAt(known, seq),
     neighbour(seq, step) {
       const lines =
@@ -226,8 +233,9 @@ const END: Anchor = { seq: Number.MAX_SAFE_INTEGER, key: null, hidden: 0 };
 function within(source: Source, order: Order, anchor: Anchor, height: number): Anchor {
   if (anchor.seq > source.last) return order === 'newest' ? atStart(source, order) : atEnd(source, order, height);
   if (anchor.seq < source.first) return order === 'newest' ? atEnd(source, order, height) : atStart(source, order);
-  if (anchor.hidden === 0) return anchor;
+  if (anchor.hidden === 0) return clamped(source, order, anchor, height);
   // The top line may have been replaced by a shorter one, so make sure that it is not hidden completely.
   const [top] = placeItems(source, order, { ...anchor, hidden: 0 }, 1).filter((placed) => placed.top >= 0);
-  return top && heightOf(top.item) <= anchor.hidden ? { ...anchor, hidden: 0 } : anchor;
+  const isHidden = top !== undefined && heightOf(top.item) <= anchor.hidden;
+  return clamped(source, order, isHidden ? { ...anchor, hidden: 0 } : anchor, height);
 }

@@ -166,7 +166,8 @@ function up(source: Source, order: Order, anchor: Anchor, px: number): Anchor {
   return last;
 }
 
-function clamped(source: Source, order: Order, anchor: Anchor, height: number): Anchor {
+/** Moves a scroll position so that no part of the view is empty while lines are hidden above it. */
+export function clamped(source: Source, order: Order, anchor: Anchor, height: number): Anchor {
   let filled = -anchor.hidden;
   for (const item of after(source, order, anchor)) {
     filled += heightOf(item);

@@ -13,6 +13,7 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { useFocusBack } from '#renderer/ui/screen-focus.ts';
 import { Switch } from '#renderer/ui/Switch.tsx';
 import styles from '../messages.module.css';
+import { useMissing } from '../use-missing.ts';
 import { EMPTY_FORM, queryOf, type FormProblems, type SearchForm } from './search-form.ts';
 import { SearchProgress } from './SearchProgress.tsx';
 import { SearchResults } from './SearchResults.tsx';
@@ -29,7 +30,7 @@ interface SearchPanelProps {
 
 /** Searches the content of all messages in a stream. The results stay until the next search. */
 export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose }: SearchPanelProps) {
-  const last = useLastSearch(facts.stream);
+  const last = useLastSearch(`${facts.stream} ${facts.created}`);
   const [form, setForm] = useState<SearchForm>(last.form ?? EMPTY_FORM);
   const [problems, setProblems] = useState<FormProblems>({});
   const fields = useRef<HTMLFormElement>(null);
@@ -38,6 +39,9 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
   const state: SearchState | null | undefined = useTopic(last.id === null ? null : 'message.search', {
     id: last.id ?? '',
   });
+  const found = state?.rows ?? [];
+  const missing = useMissing(facts, state?.at === 'running' ? [] : found.map(({ seq }) => seq));
+  const rows = found.filter(({ seq }) => !missing.has(seq));
   const change = (part: Partial<SearchForm>) => setForm({ ...form, ...part });
 
   const search = async (event: FormEvent) => {
@@ -129,8 +133,8 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
       </form>
       {state && (
         <>
-          <SearchProgress state={state} />
-          <SearchResults stream={facts.stream} state={state} selected={selected} onSelect={onSelect} onShow={onShow} />
+          <SearchProgress state={state} gone={found.length - rows.length} lastSeq={facts.last_seq} />
+          <SearchResults state={{ ...state, rows }} selected={selected} onSelect={onSelect} onShow={onShow} />
         </>
       )}
     </>

@@ -6,8 +6,16 @@ import { Meter } from '#renderer/ui/Meter.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import styles from '../messages.module.css';
 
+interface SearchProgressProps {
+  state: SearchState;
+  /** How many of the messages found have left the stream since. */
+  gone: number;
+  /** The stream's last sequence now. */
+  lastSeq: number;
+}
+
 /** The search's progress and result count, with Stop and Resume. */
-export function SearchProgress({ state }: { state: SearchState }) {
+export function SearchProgress({ state, gone, lastSeq }: SearchProgressProps) {
   const stop = useCall('message.stopSearch');
   const resume = useCall('message.resumeSearch');
   const { id, scanned, total, found, rows, unjudged, perSecond } = state;
@@ -20,7 +28,11 @@ export function SearchProgress({ state }: { state: SearchState }) {
         <span role="status">
           {words}, {counted(found, 'message')} found
           {isRunning && perSecond > 0 && `, ${count(perSecond)} msg/s`}
-          {state.at === 'done' && '. Jetlab searched the whole stream.'}
+          {gone > 0 && `, ${count(gone)} of them deleted since`}
+          {state.at === 'done' &&
+            (state.nextSeq > lastSeq
+              ? '. Jetlab searched the whole stream.'
+              : '. Newer messages came after the search.')}
           {state.at === 'stopped' && `. Stopped before sequence ${count(state.nextSeq)}.`}
         </span>
         <span className="grow" />

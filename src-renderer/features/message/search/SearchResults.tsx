@@ -10,7 +10,6 @@ import styles from '../messages.module.css';
 import { storedClock } from '../stored-time.ts';
 
 interface SearchResultsProps {
-  stream: string;
   state: SearchState;
   selected: number | null;
   onSelect: (seq: number) => void;
@@ -46,7 +45,7 @@ const columns: Column<MessageRow>[] = [
 ];
 
 /** What a search has found, oldest first. */
-export function SearchResults({ stream, state, selected, onSelect, onShow }: SearchResultsProps) {
+export function SearchResults({ state, selected, onSelect, onShow }: SearchResultsProps) {
   return (
     <div className={styles.results}>
       <DataTable
@@ -59,7 +58,7 @@ export function SearchResults({ stream, state, selected, onSelect, onShow }: Sea
         sort={{ column: 'found', isDescending: false }}
         onSort={() => {}}
         rowHeight={25}
-        rowMenu={({ seq, subject }) => messageContextMenu({ stream, seq, subject })}
+        rowMenu={({ seq, subject }) => messageContextMenu({ stream: state.stream, seq, subject })}
         rowActions={(row) => (
           <Button size="sm" variant="quiet" onPress={() => onShow(row.seq)}>
             Show in stream

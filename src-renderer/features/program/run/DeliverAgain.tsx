@@ -14,16 +14,20 @@ export function DeliverAgain({ call: { id, program, target }, isInTrace }: { cal
   const [isBusy, setBusy] = useState(false);
   const deliver = async () => {
     setBusy(true);
-    await attempt('Not delivered', async () => {
-      const start = await host.call('debug.deliverAgain', { call: id });
-      toast({
-        tone: 'plain',
-        icon: 'check',
-        title: `${program} has ${target} again`,
-        text: 'No other reader got it. What it does for it is real.',
-      });
-      if (!isInTrace) navigate(tracePath(start));
-    });
+    await attempt(
+      'Not delivered',
+      async () => {
+        const start = await host.call('debug.deliverAgain', { call: id });
+        toast({
+          tone: 'plain',
+          icon: 'check',
+          title: `${program} has ${target} again`,
+          text: 'No other reader got it. What it does for it is real.',
+        });
+        if (!isInTrace) navigate(tracePath(start));
+      },
+      'late',
+    );
     setBusy(false);
   };
   return (

@@ -137,7 +137,7 @@ export function Overview({ stream: name }: { stream: string }) {
           </ul>
         </Panel>
       )}
-      <SubjectCounts stream={name} messages={stream?.messages} />
+      <SubjectCounts stream={stream} />
       {detail?.config.allow_msg_schedules === true && <Schedules stream={name} />}
       <Transfers stream={name} />
     </div>

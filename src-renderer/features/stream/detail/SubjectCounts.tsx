@@ -1,6 +1,7 @@
 import { useDeferredValue, useState } from 'react';
+import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { subjectContextMenu } from '#renderer/features/message/index.ts';
-import { useAnswer } from '#renderer/host/index.ts';
+import { useFreshAnswer } from '#renderer/host/index.ts';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { count, counted } from '#renderer/ui/figures.ts';
@@ -9,17 +10,19 @@ import { Panel } from '#renderer/ui/Panel.tsx';
 import styles from './SubjectCounts.module.css';
 
 const SHOWN = 12;
-const QUIET_MS = 300;
+const QUIET_MS = 150;
 
 /** The subjects with the most messages, optionally filtered. */
-export function SubjectCounts({ stream, messages }: { stream: string; messages: number | undefined }) {
+export function SubjectCounts({ stream }: { stream: StreamSummary }) {
   const [typed, setTyped] = useState('');
   const filter = useDeferredValue(typed.trim()) || '>';
-  // Counting messages per subject is expensive for the server. So count again only when `size` changes, which happens
-  // when the number of messages changes by about 10%.
-  const size = Math.round(Math.log1p(messages ?? 0) * 10);
-  const asked = { name: stream, filter, limit: SHOWN };
-  const { answer: counts, error } = useAnswer('stream.subjects', asked, { again: size, quietMs: QUIET_MS });
+  const asked = { name: stream.name, filter, limit: SHOWN };
+  const { answer: counts, error } = useFreshAnswer(
+    'stream.subjects',
+    asked,
+    `${stream.created} ${stream.last_seq} ${stream.messages}`,
+    QUIET_MS,
+  );
   const max = counts?.subjects[0]?.messages ?? 0;
   return (
     <Panel title="Subjects with the most messages" end={counts && counted(counts.total, 'subject')}>

@@ -1,3 +1,4 @@
+import { storedOtherwise } from '#features/config/model/stored-otherwise.ts';
 import {
   diffStreamConfig,
   permanentChanges,
@@ -42,7 +43,11 @@ export function EditStream({ name }: { name: string }) {
   const account = useAccountLimits();
   const listed = streams?.find((stream) => stream.name === name);
   const rate = useRate(listed?.last_seq);
-  const { useDraft, detail, isBusy, error, run, reload } = useEdit('stream.get', { name }, 'subjects' as StreamStep);
+  const { useDraft, detail, isBusy, error, run, reload, merged } = useEdit(
+    'stream.get',
+    { name },
+    'subjects' as StreamStep,
+  );
   const { confirmUpdate, dialog } = useConfirmUpdate();
   const draft = useDraft();
   const back = streamPath(name, 'config');
@@ -52,10 +57,12 @@ export function EditStream({ name }: { name: string }) {
   const changes = refusalsOf(diffStreamConfig(base, config, holds));
   const submit = () =>
     run(async () => {
-      // Read the state again, because the stream may have received messages since the form was opened.
-      const { state: content } = await host.call('stream.get', { name });
-      if (!(await confirmUpdate(name, permanentChanges(base, config, content, Date.now())))) return;
-      const { snapshot } = await host.call('stream.update', { config, revision: detail?.revision ?? null });
+      const { now, config: next } = await merged();
+      const wanted = next as StreamConfig;
+      if (!(await confirmUpdate(name, permanentChanges(now.config, wanted, now.state, Date.now())))) return;
+      const { snapshot, config: stored } = await host.call('stream.update', { config: wanted, revision: now.revision });
+      const text = storedOtherwise(streamFields, wanted, stored).join(' ');
+      if (text !== '') toast({ tone: 'late', title: `${name} has other values than you chose`, text });
       const title = `${name} changed`;
       if (snapshot === null) toast({ tone: 'plain', icon: 'streams', title });
       else undoToast({ host, title, snapshot, messages: null });
@@ -124,7 +131,6 @@ export function EditStream({ name }: { name: string }) {
             notes={changes.notes}
             problems={problems}
             error={error}
-            onReload={reload}
           />
         )}
       />

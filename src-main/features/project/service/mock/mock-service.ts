@@ -71,6 +71,11 @@ export class MockService {
         this.#files.set(this.#poll());
         return saved;
       },
+      'mock.remove': async ({ path }) => {
+        this.#folder.remove(path);
+        for (const [id, { mock }] of this.#mocks) if (mock.state.file === path) await this.#stop(id);
+        this.#files.set(this.#poll());
+      },
       'mock.check': ({ text }) => {
         const read = parseMock(text);
         return { problems: read.problems, remarks: read.file === null ? [] : (read.remarks ?? []) };
