@@ -128,6 +128,7 @@ export default defineConfig({
       // work of all server tests.
       onServers('cli', CLI, []),
       onServers('predictions', PREDICTIONS, []),
+      long('sequences', ['e2e/sequences/**/*.sequences.test.ts'], [], 1),
       long('package', PACKAGE, [], Math.max(1, availableParallelism() - 1)),
       long('deb', DEB, [], 1),
       long('installers', INSTALLERS, [], 1),

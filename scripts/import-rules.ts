@@ -83,6 +83,8 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
   },
   { files: ['src-renderer/**'], may: [...WINDOW, 'src-renderer/features/**'] },
 
+  // These drive the window's own stores against a host in the same process.
+  { files: ['e2e/sequences/design/**'], may: ['npm:**', 'src-main/**', 'src-renderer/**', 'e2e/**'] },
   {
     files: ['e2e/**'],
     may: [

@@ -3,6 +3,7 @@ import { applyChange } from '#features/design/model/edit/change.ts';
 import { updateItem, updateSubjects } from '#features/design/model/edit/items.ts';
 import { LintSession } from '#features/design/model/lint/lint-session.ts';
 import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
+import { renameToken } from '#features/design/model/move/branches.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { printDesign } from '#features/design/model/text/print.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
@@ -22,6 +23,7 @@ export function design({ rounds }: { rounds: number }): Promise<object> {
   const rename: number[] = [];
   const streamEdit: number[] = [];
   const consumerEdit: number[] = [];
+  const move: number[] = [];
   const open: number[] = [];
   const print: number[] = [];
   const fast: number[] = [];
@@ -41,6 +43,7 @@ export function design({ rounds }: { rounds: number }): Promise<object> {
     const filter = { filter_subject: 'domain7.*.nothing' };
     const consumers = applyChange(streams, updateItem(streams, 'consumers', round, filter)).design;
     consumerEdit.push(timed(() => session.lint(consumers)));
+    move.push(timed(() => renameToken(large, `domain${round}`, 'moved')));
     open.push(timed(() => tokenTreeOf(parseDesign(huge).design?.subjects ?? [])));
     print.push(timed(() => printDesign(one)));
     const patterns = large.streams.flatMap((stream) => stream.subjects ?? []);
@@ -75,6 +78,7 @@ export function design({ rounds }: { rounds: number }): Promise<object> {
       oneConsumerMs: ms(consumerEdit),
       wanted: 'full < 200 ms, one edit < 50 ms',
     },
+    renameBranchMs: ms(move),
     open: {
       of: `100,000 subjects, ${Math.round(huge.length / 1e6)} MB of YAML, parsed and made a tree`,
       ms: ms(open),

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
 import { explainFetchFailure, fetchServerProgram } from '../fetch.ts';
 import { ensureBuilt } from '../launch/built-app.ts';
+import { agrees } from './agrees.ts';
 import { appKilled } from './app-killed.ts';
 import { audit } from './audit.ts';
 import { callsMemory } from './calls-memory.ts';
@@ -69,6 +70,7 @@ const measures: Record<string, () => Promise<object>> = {
   'design-map': () => designMap({ edits: quick ? 4 : 20 }),
   'design-page': () => designPage(quick ? { edits: 4, scrollSeconds: 2 } : { edits: 30, scrollSeconds: 8 }),
   shown: () => shown({ rounds: quick ? 1 : 8 }),
+  agrees: () => agrees({ rounds: quick ? 1 : 8 }),
   lists: () =>
     lists(quick ? { streams: 50, consumers: 250, rounds: 2 } : { streams: 1_000, consumers: 5_000, rounds: 5 }),
   audit: () =>

@@ -11,6 +11,11 @@ export interface Suite {
 export const SUITES = {
   unit: { tests: 'all rules; needs no server', runner: 'vitest', projects: ['unit', 'window'] },
   server: { tests: 'the cluster and its everyday services', runner: 'vitest', projects: ['server'] },
+  sequences: {
+    tests: 'generated edits of designs, with the servers as the judge',
+    runner: 'vitest',
+    projects: ['sequences'],
+  },
   e2e: {
     tests: 'each main capability once, in Electron or else in a browser',
     runner: 'playwright',
@@ -28,6 +33,12 @@ export const SUITES = {
     runner: 'vitest',
     projects: ['predictions'],
   },
+  'window-sequences': {
+    tests: 'generated actions in the window, with the servers as the judge',
+    runner: 'playwright',
+    projects: ['sequences'],
+  },
+  controls: { tests: 'every control of every screen is pressed', runner: 'playwright', projects: ['controls'] },
   desktop: {
     tests: 'windows, menus, dialogs and tray, in Electron on Linux',
     runner: 'playwright',
@@ -52,15 +63,15 @@ export function isSuiteName(name: string): name is SuiteName {
 }
 
 /** What `npm test` runs. */
-export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'e2e'];
+export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'sequences', 'e2e'];
 
 /** What `npm run test:all` runs. */
 export const ALL: readonly SuiteName[] = Object.keys(SUITES)
   .filter(isSuiteName)
-  .filter((name) => !['deb', 'installers', 'pictures'].includes(name));
+  .filter((name) => !['controls', 'deb', 'installers', 'pictures'].includes(name));
 
 /** The suites that CI runs whole after `npm test`. */
-export const IN_CI: readonly SuiteName[] = ['desktop', 'deb'];
+export const IN_CI: readonly SuiteName[] = ['window-sequences', 'desktop', 'deb'];
 
 /** The suites of which CI runs a part. */
 export const SLOW: readonly SuiteName[] = ALL.filter((name) => ![...EVERYDAY, ...IN_CI].includes(name));
