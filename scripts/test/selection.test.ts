@@ -10,7 +10,7 @@ function projects(...args: string[]): string[] | string {
 }
 
 test('runs the everyday suites unless others are named', () => {
-  expect(projects()).toEqual(['unit', 'window', 'server', 'everyday']);
+  expect(projects()).toEqual(['unit', 'window', 'server', 'sequences', 'everyday']);
   expect(projects('server', '-t', 'a name')).toEqual(['server']);
 });
 

@@ -11,6 +11,7 @@ const look = (at: number, consumerSeq: number, streamSeq: number, floor = stream
 
 test('counts deliveries without new messages as redeliveries', () => {
   expect(ratesOf([look(0, 100, 100, 50), look(10_000, 160, 110, 70)])).toEqual({
+    seconds: 10,
     deliveredPerSecond: 6,
     ackedPerSecond: 2,
     redeliveredPerMinute: 300,

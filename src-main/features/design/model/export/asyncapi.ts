@@ -70,7 +70,6 @@ export function asyncApi(design: Design): string {
       version: '1.0.0',
       description: design.description,
     },
-    defaultContentType: 'application/json',
     channels,
     operations,
     components: {
