@@ -33,7 +33,7 @@ describe.skipIf(process.platform === 'win32').each([PRESENT_CLIENT, ...OTHER_CLI
     const dir = join(lab.workspace, driver.client);
     mkdirSync(dir);
     if (driver.isHere) built = driver.build(dir, 'worker');
-  }, 120_000);
+  });
 
   test.skipIf(!driver.isHere).concurrent.for(ways)(
     '%s: a stopped worker handles each message once, beside a second one',

@@ -33,6 +33,7 @@ export async function workersOn(
   const children: ChildProcess[] = [];
   /** What the handlers have printed: the sequence and the size of each message. */
   const handled: { seq: number; size: number }[] = [];
+  const printed = new Set<number>();
   const info = () => manager.consumers.info(name, 'work');
   const connections = async () =>
     (await lab.call('calls.summary', null)).programs.find((own) => own.name === name)?.nodes.length;
@@ -53,6 +54,7 @@ export async function workersOn(
       createInterface(child.stdout).on('line', (line) => {
         const [seq = 0, size = 0] = line.split(' ').map(Number);
         handled.push({ seq, size });
+        printed.add(seq);
         child.emit('handling');
       });
       const alive = children.filter(({ signalCode }) => signalCode === null).length;
@@ -64,10 +66,12 @@ export async function workersOn(
       await Promise.all(Array.from({ length: count }, () => jetstream(connection).publish(name, 'x'.repeat(size))));
     },
 
+    /** Also waits for the lines of the handlers, which come through a pipe and can be later than the acks. */
     async untilAcked(count: number): Promise<void> {
       await until('all is acked', async () => (await info()).ack_floor.stream_seq === count, {
         lastSeen: () => handled,
       });
+      await until('all is printed', () => printed.size >= count, { lastSeen: () => handled });
     },
 
     /** Waits until the link has stood in for the program for so long. */
