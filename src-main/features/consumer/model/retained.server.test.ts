@@ -1,4 +1,5 @@
 import { AckPolicy, jetstream, jetstreamManager, type ConsumerInfo, type RetentionPolicy } from '@nats-io/jetstream';
+import { connect } from '@nats-io/transport-node';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
@@ -6,15 +7,14 @@ import { startTestCluster, until } from '#broker/testing/index.ts';
 import { fateAfter, type InterestedConsumer, type InterestChange, type StoredMessage } from './retained.ts';
 
 const lab = forAllTests(() => startTestCluster());
-const connection = forAllTests(() => lab.connect());
+const connection = forAllTests(() => connect({ servers: lab.urls, maxReconnectAttempts: -1 }));
 
 /*
  * Compares the predictions of `fateAfter` with what real servers delete. The test creates random streams, lets their
- * consumers work, and then changes one consumer. It forces an election, so that the server cleans up at once instead of
- * within three minutes.
+ * consumers work, and then changes one consumer. It restarts the servers, because some messages stay until then.
  */
 const SUBJECTS = ['a', 'b', 'c'];
-const RUNS = 30;
+const RUNS = Number(process.env['JETLAB_SITUATIONS'] ?? 30);
 const AT_ONCE = 6;
 const TIMEOUT = { timeout: 20_000 };
 
@@ -31,6 +31,8 @@ const Situation = fc.record({
   steps: fc.array(fc.oneof(publish, publish, work), { minLength: 6, maxLength: 14 }),
   change: fc.constantFrom('filter' as const, 'filter' as const, 'remove' as const, 'reset' as const),
   who: fc.nat(2),
+  /** An election makes the server check the consumer's messages before the change. */
+  elects: fc.boolean(),
   next: some,
   to: fc.integer({ min: 1, max: 12 }),
 });
@@ -44,7 +46,10 @@ test('a change of a consumer deletes the messages that the rule names, and no ot
       for (const [i, situation] of situations) played.push(await play(`S${i}`, situation));
     }),
   );
-  for (const { stream } of played) await connection.request(`$JS.API.STREAM.LEADER.STEPDOWN.${stream}`, '', TIMEOUT);
+  await lab.cluster.stop(null);
+  await lab.cluster.start();
+  for (const { stream } of played)
+    await until(`a leader of ${stream}`, () => stepDown(`STREAM.LEADER.STEPDOWN.${stream}`));
 
   const wrong = async ({ stream, before, fate, label }: (typeof played)[number]) => {
     const left = new Set((await messagesOf(stream)).map(({ seq }) => seq));
@@ -105,6 +110,7 @@ async function play(stream: string, options: Situation) {
   });
   const keepers = infos.map((info, i) => toInterestedConsumer(info, consumers[i]?.filters ?? [], before));
   const keeper = keepers[options.who % keepers.length] as InterestedConsumer;
+  if (options.elects) await electAgain(stream, keeper.name);
   const change = changeOf(options, keeper, keepers, stream);
   const { last_seq: lastSeq } = (await manager.streams.info(stream)).state;
   if (change.kind === 'filter')
@@ -113,6 +119,25 @@ async function play(stream: string, options: Situation) {
   else await connection.request(`$JS.API.CONSUMER.RESET.${stream}.${keeper.name}`, `{"seq":${change.to}}`, TIMEOUT);
   const fate = fateAfter({ retention: options.retention, lastSeq, keepers }, change);
   return { stream, before, fate, label: JSON.stringify({ retention: options.retention, keepers, change }) };
+}
+
+/** Asks a leader to step down. Returns `false` while there is none. */
+function stepDown(api: string): Promise<boolean> {
+  return connection.request(`$JS.API.${api}`, '', { timeout: 2_000 }).then(
+    (answer) => answer.json<{ success?: boolean }>().success === true,
+    () => false,
+  );
+}
+
+async function electAgain(stream: string, consumer: string): Promise<void> {
+  const { consumers } = await jetstreamManager(connection, { timeout: 2_000 });
+  await until(`${consumer} steps down`, () => stepDown(`CONSUMER.LEADER.STEPDOWN.${stream}.${consumer}`));
+  await until(`a leader of ${consumer}`, () =>
+    consumers.info(stream, consumer).then(
+      ({ cluster }) => cluster?.leader,
+      () => null,
+    ),
+  );
 }
 
 /**

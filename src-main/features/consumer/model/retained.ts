@@ -8,8 +8,9 @@ import { formatCount, formatCountOf } from '#basics/text/count.ts';
  *
  * The rules are from nats-server, `server/consumer.go`: needAck, cleanupNoInterestMessages,
  * checkStateForInterestStream. The last function deletes the messages that a consumer has moved past, even those that
- * the consumer skipped because its filter did not match them at that time. The server runs this function at startup,
- * after an election, and otherwise within three minutes.
+ * the consumer skipped because its filter did not match them at that time. The server runs this function after an
+ * election, and otherwise within three minutes. It looks at each sequence only once (`chkflr`), so a message that it
+ * has passed under the old filter stays until the server restarts.
  */
 
 /** The fields of a consumer that decide which messages its stream keeps. */
