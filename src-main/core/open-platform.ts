@@ -1,6 +1,7 @@
 import { explainLimit } from '#broker/cluster/limits/model/explain-limit.ts';
 import type { ClusterTimings } from '#broker/index.ts';
 import { recoverPorts, savePorts } from '#features/cluster/service/lab-ports.ts';
+import { readLastTheme } from '#features/settings/service/last-theme.ts';
 import { noWindow } from '#features/settings/service/no-window.ts';
 import { SettingsStore } from '#features/settings/service/settings-store.ts';
 import { serveTemplates } from '#features/stream/service/serve-templates.ts';
@@ -59,8 +60,11 @@ export function openPlatform(options: PlatformOptions, ends: AsyncDisposableStac
   const workspace = ends.adopt(Workspace.open(options.workspaceDir, recoverPorts), (opened) => opened.close());
   ends.defer(() => savePorts(workspace));
   const { database, writes } = workspace;
-  const stores = { settings: new SettingsStore(database), timeline: new TimelineStore(database, { writes }) };
   if (options.project) linkProject(options.workspaceDir, options.project);
+  const stores = {
+    settings: new SettingsStore(database, readLastTheme(options.workspaceDir)),
+    timeline: new TimelineStore(database, { writes }),
+  };
   const log = new AppLog(workspaceFiles(options.workspaceDir).hostLog);
   const { version, hostKind: kind } = options;
   log.write('info', 'host started', { version, pid: process.pid, node: process.version, kind });

@@ -157,6 +157,12 @@ export function linkedProject(workspace: string): string | null {
   }
 }
 
+/** Returns the default workspace, which has no project and contains the workspaces of all projects. */
+export function defaultWorkspaceOf(workspace: string): string {
+  const isOfProject = basename(dirname(workspace)) === 'projects' && linkedProject(workspace) !== null;
+  return isOfProject ? dirname(dirname(workspace)) : workspace;
+}
+
 /** The name of the folder of a workspace's project; `null` if it has none. */
 export function projectName(workspace: string): string | null {
   const file = linkedProject(workspace);

@@ -13,11 +13,11 @@ import { shownCommand } from '#features/codegen/model/shown-command.ts';
 import { targetError } from '#features/target/model/errors.ts';
 import { findTraces } from '#features/trace/cli/read-traces.ts';
 import { workspaceDir } from '#platform/workspace/paths.ts';
+import { defaultWorkspaceOf } from '#platform/workspace/project-folder.ts';
 import { CASE_EXTENSION, MAX_TRACES, notableTraces, type CaseArrival, type CaseContents } from '../model/case.ts';
 import { projectError } from '../model/errors.ts';
 import { readCase } from '../service/case/case-file.ts';
 import { unpackCase } from '../service/case/unpack-case.ts';
-import { rootOf } from '../service/known-projects.ts';
 import { startWebHost } from '../service/other-host.ts';
 
 /**
@@ -126,7 +126,7 @@ async function tracesOf(host: Lab['host'], { traces, trace }: SaveOptions): Prom
 
 async function open(cli: Cli, file: string, options: { to?: string; open: boolean }): Promise<void> {
   const { out, install, site } = cli;
-  const root = rootOf(site.workspace ?? workspaceDir(process.env));
+  const root = defaultWorkspaceOf(site.workspace ?? workspaceDir(process.env));
   const to = options.to === undefined ? null : resolve(options.to);
   const { about, folder, workspace } = unpackCase(resolve(file), root, to);
   if (!out.isJson) out.lines([...caseLines(about, out.style), '', `Its project is in ${folder}.`]);

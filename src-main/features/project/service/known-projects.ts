@@ -1,20 +1,14 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
-import { linkedProject } from '#platform/workspace/project-folder.ts';
+import { defaultWorkspaceOf, linkedProject } from '#platform/workspace/project-folder.ts';
 import type { KnownProject } from '../model/project.ts';
 import { runningHost } from './other-host.ts';
 import { projectOf } from './project-folders.ts';
 
-/** Returns the default workspace, which has no project and contains the workspaces of all projects. */
-export function rootOf(workspace: string): string {
-  const isOfProject = basename(dirname(workspace)) === 'projects' && linkedProject(workspace) !== null;
-  return isOfProject ? dirname(dirname(workspace)) : workspace;
-}
-
 /** Lists the workspaces that the user can switch to: first the one without a project, then the projects by name. */
 export function knownProjects(current: string): KnownProject[] {
-  const root = rootOf(current);
+  const root = defaultWorkspaceOf(current);
   const all = join(root, 'projects');
   const workspaces = existsSync(all) ? readdirSync(all).map((name) => join(all, name)) : [];
   return [root, ...workspaces]

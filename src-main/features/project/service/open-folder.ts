@@ -6,10 +6,9 @@ import { unwritable } from '#basics/node/files/index.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
 import { fullPath } from '#platform/workspace/files/full-path.ts';
 import { findWorkspace } from '#platform/workspace/paths.ts';
-import { linkProject, PROJECT_FILE, projectWorkspace } from '#platform/workspace/project-folder.ts';
+import { defaultWorkspaceOf, linkProject, PROJECT_FILE, projectWorkspace } from '#platform/workspace/project-folder.ts';
 import { projectError } from '../model/errors.ts';
 import { firstProject } from '../model/init/first-project.ts';
-import { rootOf } from './known-projects.ts';
 import { readTextIf } from './read-file.ts';
 
 const MAX_LISTED = 1_000;
@@ -42,7 +41,7 @@ export function addProject(current: string, { creates, ...given }: InputOf<'proj
   const { folder } = browse(given.folder);
   const file = findWorkspace({}, folder).project ?? (creates ? writeProject(folder) : null);
   if (file === null) return null;
-  const workspace = projectWorkspace(rootOf(current), file);
+  const workspace = projectWorkspace(defaultWorkspaceOf(current), file);
   linkProject(workspace, file);
   return { workspace, isCurrent: workspace === current };
 }

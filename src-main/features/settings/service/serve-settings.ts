@@ -8,6 +8,7 @@ import { projectName } from '#platform/workspace/project-folder.ts';
 import { settings as settingsPart } from '../contract/settings.ts';
 import type { Settings } from '../model/settings.ts';
 import { diagnosticsText } from './diagnostics-text.ts';
+import { writeLastTheme } from './last-theme.ts';
 import { RELEASES_URL } from './release-notice.ts';
 import type { SettingsStore } from './settings-store.ts';
 import { ShellInstaller } from './shell/shell-installer.ts';
@@ -31,6 +32,7 @@ export function serveSettings(parts: {
     'settings.update': (change) => {
       const next = store.update(defined(change));
       value.set(next);
+      if (change.theme !== undefined) writeLastTheme(files.root, change.theme);
       return next;
     },
     'app.info': () => ({

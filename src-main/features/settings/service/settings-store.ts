@@ -4,7 +4,7 @@ import { DEFAULT_LOG_MB } from '#broker/observe/call/model/call-log.ts';
 import { parseJson, StateRows } from '#platform/workspace/state-rows.ts';
 import { Settings } from '../model/settings.ts';
 
-const defaults: Settings = {
+const DEFAULTS: Settings = {
   theme: 'system',
   projector: false,
   portBase: null,
@@ -27,8 +27,10 @@ const defaults: Settings = {
  */
 export class SettingsStore {
   readonly #rows: StateRows;
+  readonly #defaults: Settings;
 
-  constructor(database: Database) {
+  constructor(database: Database, defaults: Partial<Settings> = {}) {
+    this.#defaults = { ...DEFAULTS, ...defaults };
     this.#rows = new StateRows(database, 'settings');
   }
 
@@ -36,7 +38,7 @@ export class SettingsStore {
     const stored = new Map(this.#rows.under('').map(({ key, value }) => [key, value]));
     const values = Object.entries<z.ZodType>(Settings.shape).map(([key, schema]) => [
       key,
-      parseJson(schema, stored.get(key) ?? null) ?? defaults[key as keyof Settings],
+      parseJson(schema, stored.get(key) ?? null) ?? this.#defaults[key as keyof Settings],
     ]);
     return Settings.parse(Object.fromEntries(values));
   }

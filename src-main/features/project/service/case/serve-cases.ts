@@ -9,9 +9,9 @@ import { downloadsFolder } from '#platform/workspace/files/downloads-folder.ts';
 import { safeSegment } from '#platform/workspace/files/file-name.ts';
 import { fullPath } from '#platform/workspace/files/full-path.ts';
 import { NewFile } from '#platform/workspace/files/new-file.ts';
+import { defaultWorkspaceOf } from '#platform/workspace/project-folder.ts';
 import { cases as part } from '../../contract/case.ts';
 import { CASE_EXTENSION, CaseContents, type CaseAbout, type CaseWish } from '../../model/case.ts';
-import { rootOf } from '../known-projects.ts';
 import { nameIn } from '../request/request-files.ts';
 import { namingFullDisk, PARTS, writeCase, type CaseEntry } from './case-file.ts';
 import { packMasked } from './masked-streams.ts';
@@ -43,7 +43,7 @@ export function serveCases(services: CoreServices): Served<typeof part> {
       }),
     'case.read': ({ path }) => runCaseTask(caseWorker, { kind: 'read', path: fullPath(path) }),
     'case.open': ({ path }) =>
-      runCaseTask(caseWorker, { kind: 'open', path: fullPath(path), root: rootOf(files.root) }),
+      runCaseTask(caseWorker, { kind: 'open', path: fullPath(path), root: defaultWorkspaceOf(files.root) }),
   });
 }
 

@@ -3,7 +3,7 @@ import type { SavedTemplate } from '#features/message/model/publish.ts';
 import { PUBLISH_TEMPLATES_KEY } from '#features/message/service/store-keys.ts';
 import { LabStore } from '#platform/workspace/lab-store.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
-import { rootOf } from '../known-projects.ts';
+import { defaultWorkspaceOf } from '#platform/workspace/project-folder.ts';
 
 /**
  * Returns the templates that were saved in the Publish form. For a project's workspace, also includes the templates of
@@ -12,7 +12,7 @@ import { rootOf } from '../known-projects.ts';
 export async function templatesFor(host: Host, workspace: string): Promise<SavedTemplate[]> {
   let own: SavedTemplate[] = [];
   host.watch('publish.saved', null, ({ templates }) => (own = templates))();
-  const earlier = rootOf(workspace) === workspace ? [] : await templatesIn(rootOf(workspace));
+  const earlier = defaultWorkspaceOf(workspace) === workspace ? [] : await templatesIn(defaultWorkspaceOf(workspace));
   return [...own, ...earlier.filter(({ name }) => !own.some((item) => item.name === name))];
 }
 
