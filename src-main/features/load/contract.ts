@@ -1,21 +1,15 @@
 import { z } from 'zod';
 import { LoadPlan, LoadStatus } from '#broker/cluster/load/model/load.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
+import { ReadBack } from './model/read-back.ts';
 
 const nothing = z.null();
 
 export const load = {
   'load.status': topic({ past: 'recorded', remoteValue: { at: 'idle' }, params: z.null(), value: LoadStatus }),
   'load.start': command({ effect: 'write', input: LoadPlan, output: z.object({ runId: z.string() }) }),
-  /**
-   * Looks up the messages that the load got an ack for. `checked` leaves out those that a limit has removed, and the
-   * oldest if time runs out. `null` without a load, or if the stream's settings can remove any message.
-   */
-  'load.readBack': command({
-    effect: 'read',
-    input: z.null(),
-    output: z.object({ acked: z.number(), checked: z.number(), missing: z.number() }).nullable(),
-  }),
+  /** `null` if the acks of the last load are not known, or there was no load. */
+  'load.readBack': command({ effect: 'read', input: z.null(), output: ReadBack.nullable() }),
   'load.pause': command({ effect: 'write', input: z.null(), output: nothing }),
   'load.resume': command({ effect: 'write', input: z.null(), output: nothing }),
   'load.stop': command({ effect: 'write', input: z.null(), output: nothing }),

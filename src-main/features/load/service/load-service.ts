@@ -10,6 +10,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { endWithCaller, serve, type Served } from '#platform/rpc/serve.ts';
 import { load } from '../contract.ts';
 import { loadError } from '../model/errors.ts';
+import type { ReadBack } from '../model/read-back.ts';
 import { checkPlan, checkSize, type PlannedStream } from './check-plan.ts';
 import { countMissing } from './read-back.ts';
 import { RunRecord, type RunStatus } from './run-record.ts';
@@ -133,14 +134,16 @@ export class LoadService {
     this.#run?.handle.kill();
   }
 
-  async #readBack() {
+  async #readBack(): Promise<ReadBack | null> {
     const [run, acks] = [this.status, await this.acks()];
     if (run.at === 'idle' || acks === null) return null;
     const counts = await countMissing(this.#options.account(), run, acks.ranges, {
       firstBefore: Infinity,
       isEmptied: false,
     });
-    return counts && { acked: acks.total, checked: counts.acked, missing: counts.missing };
+    if (counts === null) return { acked: acks.total, checked: 0, missing: 0, uncheckedBecause: 'retention' };
+    const uncheckedBecause = counts.isTimeUp ? 'time' : 'removed';
+    return { acked: acks.total, checked: counts.acked, missing: counts.missing, uncheckedBecause };
   }
 
   #launch(plan: LoadPlan, servers: LoadServer[], by: Actor): { runId: string } {

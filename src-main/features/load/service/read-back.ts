@@ -22,8 +22,9 @@ interface History {
 
 /**
  * Looks up the load's acked messages in the stream, and counts how many were checked (`acked`) and how many of those
- * are `missing`. Skips messages that a limit or an earlier purge may have deleted. Returns `null` if the stream's
- * settings can delete any message, as work-queue retention does, so that a missing one proves nothing.
+ * are `missing`. Skips messages that a limit or an earlier purge may have deleted, and the oldest if `isTimeUp`.
+ * Returns `null` if the stream's settings can delete any message, as work-queue retention does, so that a missing one
+ * proves nothing.
  */
 export async function countMissing(account: AccountSession, run: RunStatus, ranges: AckRange[], history: History) {
   const { stream, size } = run.plan;
@@ -36,7 +37,8 @@ export async function countMissing(account: AccountSession, run: RunStatus, rang
   const deadline = performance.now() + READ_MS;
   const counts = { acked: 0, missing: 0 };
   let floor = Math.max(lowest, hasLimit ? state.first_seq : Math.min(state.first_seq, history.firstBefore));
-  for (let to = highest; to >= floor && performance.now() < deadline; to -= partSize) {
+  for (let to = highest; to >= floor; to -= partSize) {
+    if (performance.now() >= deadline) return { ...counts, isTimeUp: true };
     const from = Math.max(floor, to - partSize + 1);
     const stored = await readIds(account, stream, Math.max(from, state.first_seq), Math.min(to, state.last_seq));
     // Read the first sequence again, because a limit keeps deleting old messages during the read.
@@ -48,7 +50,7 @@ export async function countMissing(account: AccountSession, run: RunStatus, rang
       }
     }
   }
-  return counts;
+  return { ...counts, isTimeUp: false };
 }
 
 /** The Nats-Msg-Id of each message in a range of sequences. */

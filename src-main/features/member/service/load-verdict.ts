@@ -41,7 +41,7 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
     return {
       stream,
       ...(counts?.acked
-        ? { ...counts, unchecked: total - counts.acked }
+        ? { acked: counts.acked, missing: counts.missing, unchecked: total - counts.acked }
         : { acked: total, missing: total === 0 ? 0 : null, unchecked: 0 }),
       longestGapMs: Math.max(0, ...during.map(({ lengthMs }) => lengthMs)),
       isWaiting: during.some(({ endedAt }) => endedAt === null),

@@ -1,10 +1,10 @@
 import type { PointName } from '#features/cluster/model/points.ts';
+import { describeReadBack } from '#features/load/model/read-back.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { startNode } from '#renderer/actions/lab/index.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 import { Slot } from '#renderer/state/slots.tsx';
 import { useTimeline } from '#renderer/state/timeline.ts';
-import { count, counted } from '#renderer/ui/figures.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { length } from '#renderer/ui/times.ts';
 import { PointRing } from '../point/index.ts';
@@ -59,11 +59,9 @@ function ReadBack() {
   const { answer, error, isCurrent } = useAnswer('load.readBack', null);
   if (!isCurrent) return 'Jetlab reads the acked messages back …';
   if (error) return `Jetlab could not read the acked messages back: ${error.message}`;
-  if (!answer?.checked) return 'This stream removes messages by itself, so Jetlab cannot read them back.';
-  const { acked, checked, missing } = answer;
-  if (missing > 0)
-    return <b className="text-down">{`${count(missing)} of ${counted(checked, 'acked message')} are missing.`}</b>;
-  return `${counted(acked, 'message')} had been acked by then, and ${checked < acked ? `the newest ${count(checked)}` : 'all'} were read back.`;
+  if (answer === null) return 'The load has not reported its acks, so Jetlab cannot read the messages back.';
+  const words = describeReadBack(answer);
+  return answer.missing > 0 ? <b className="text-down">{words}</b> : words;
 }
 
 const ignore = () => undefined;
