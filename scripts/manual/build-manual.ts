@@ -72,7 +72,8 @@ function pageOf(markdown: string, servedAt: (link: string) => string | null): st
 <title>${textOf(/<h1.*?<\/h1>/.exec(body)?.[0] ?? 'Manual')} · Jetlab</title>
 <link rel="stylesheet" href="${manualPath()}manual.css">
 <script src="${manualPath()}manual.js"></script>
-<nav><a href="${manualPath('README')}">Manual</a> <a href="${manualPath('CHANGELOG')}">What has changed</a></nav>
+<nav><a href="${manualPath('README')}">Manual</a> <a href="${manualPath('CHANGELOG')}">What has changed</a>
+<search hidden><output></output> <input type="search" aria-label="Find on this page" placeholder="Find on this page"></search></nav>
 <main>${body}</main>
 </html>
 `;

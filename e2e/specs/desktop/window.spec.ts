@@ -131,6 +131,15 @@ test('Help leads to the manual, the changelog and the diagnostics', async ({ sta
   const manual = await desktop.window(1);
   await manual.locator('main a[href$="desktop-app.html"]').first().click();
   await expect(manual.getByRole('heading', { level: 1, name: /desktop app/i })).toBeVisible();
+  await user.focused(/desktop app/);
+  await user.press('ctrl+f');
+  await expect(manual.getByRole('searchbox')).toBeFocused();
+  await manual.keyboard.type('signal AND jetlab down');
+  await expect(manual.getByRole('status')).toHaveText('1 of 1');
+  await manual.getByRole('searchbox').fill('jetlab down');
+  await user.press('Return');
+  await expect(manual.getByRole('status')).toHaveText('2 of 2');
+  await expect(manual.getByText('keeps running for the tab')).toBeInViewport();
   await chooseInMenu(page, 'What has changed');
   await expect(manual).toHaveURL(/CHANGELOG/);
   await chooseInMenu(page, 'diagnostics');
