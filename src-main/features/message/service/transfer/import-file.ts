@@ -1,4 +1,7 @@
+import { createHash } from 'node:crypto';
+import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
+import { pipeline } from 'node:stream/promises';
 import type { PublishResult } from '../../model/publish.ts';
 import { AckWindow } from '../publish/ack-window.ts';
 import { headersOf } from '../publish/outgoing.ts';
@@ -25,6 +28,13 @@ export interface ImportPlan {
    * file.
    */
   idPrefix: string | null;
+}
+
+/** Files get the same ids only if they have the same content. */
+export async function idPrefixOf(path: string): Promise<string> {
+  const hash = createHash('sha256');
+  await pipeline(createReadStream(path), hash);
+  return hash.digest('hex').slice(0, 16);
 }
 
 /**

@@ -1,4 +1,4 @@
-import { createHash, randomUUID } from 'node:crypto';
+import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { open, rm, stat } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -19,7 +19,7 @@ import type { PublishService } from '../publish/publish-service.ts';
 import { ExportMask, type KnownSecrets } from '../secret-values.ts';
 import { checkFile } from './check-file.ts';
 import { exportStream } from './export-stream.ts';
-import { importFile } from './import-file.ts';
+import { idPrefixOf, importFile } from './import-file.ts';
 import { Job } from './transfer-job.ts';
 
 const MAX_JOBS = 20;
@@ -77,12 +77,11 @@ export class TransferService {
         const path = await this.#existing(file);
         const to = await this.#publish.to({ how: 'jetstream', timeoutMs: ACK_TIMEOUT_MS });
         await this.#publish.checkContext(Infinity);
-        const { size } = await stat(path);
-        const idPrefix = messageIds ? createHash('sha256').update(`${file} ${size}`).digest('hex').slice(0, 16) : null;
         return this.#begin({ kind: 'import', stream, file }, async (job) => {
           using _entry = this.#journal.begin({
             notice: `Jetlab stopped during the import of messages into ${stream}. The stream may have only a part of them. Check it before you import again, which can store messages twice.`,
           });
+          const idPrefix = messageIds ? await idPrefixOf(path) : null;
           await importFile({ path, stream, subjects: config.subjects, leaveOutActing, idPrefix }, to, job);
         });
       },

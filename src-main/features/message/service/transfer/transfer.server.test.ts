@@ -138,6 +138,13 @@ test('a dry run reports invalid lines and headers with an effect, and an import 
   expect(safe.counts).toEqual({ acked: 2, duplicates: 1, refused: 0, indeterminate: 0, skipped: 3 });
   const again = await ended(await lab.call('transfer.import', { ...target, leaveOutActing: true, messageIds: true }));
   expect(again.counts).toMatchObject({ acked: 2, duplicates: 2 });
+
+  for (const text of ['price 10', 'price 99']) {
+    const base64 = Buffer.from(line({ subject: 'target.a', text })).toString('base64');
+    await lab.call('transfer.upload', { file: target.file, offset: 0, base64 });
+    const other = await ended(await lab.call('transfer.import', { ...target, leaveOutActing: true, messageIds: true }));
+    expect(other.counts, 'another file of that name and size').toMatchObject({ acked: 1, duplicates: 0 });
+  }
 });
 
 test('refuses an upload with a gap and a path outside the folder, and reads files in pieces', async () => {
