@@ -159,6 +159,22 @@ test('an architect sees a table of 60 subjects as one system, arranges it, and g
     await meetsAA(page, 'environments of a design', ['dark']);
   });
 
+  await test.step('a limit that is cleared in an environment is taken away, or named as not compared', async () => {
+    const limit = page.getByLabel('Max bytes of PARCELS in dev');
+    const enter = async (text: string) => {
+      await limit.fill(text);
+      await limit.press('Enter');
+      await page.getByRole('button', { name: 'Compare', exact: true }).click();
+    };
+    await lab.jetlab('stream', 'edit', 'PARCELS', 'max_bytes=1MB');
+    await enter('1MB');
+    await enter('');
+    await expect(limit).toHaveValue('no limit');
+    await expect(page.getByRole('button', { name: 'Repair stream PARCELS' })).toBeVisible();
+    await enter('');
+    await expect(page.getByText(/^Not compared in PARCELS: max_bytes/)).toBeVisible();
+  });
+
   await test.step('sees live traffic that the design does not know', async () => {
     await page.getByRole('radio', { name: 'System' }).click();
     await page.getByRole('button', { name: 'If a node stops' }).click();

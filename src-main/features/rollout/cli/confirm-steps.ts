@@ -29,7 +29,7 @@ export function requireConfirmed(
   const asked = questions.filter(({ name }) => !confirmed.includes(name) && !final.some((step) => step.name === name));
   if (final.length + asked.length === 0) return;
   const reason = [
-    final.length > 0 ? `you cannot undo ${formatCountOf(final.length, 'step')}.` : 'this deletes stored messages.',
+    final.length > 0 ? `you cannot undo ${formatCountOf(final.length, 'step')}.` : 'this loses messages.',
     ...final.map(formatIrreversible),
     ...asked.map(({ text }) => text),
   ];

@@ -74,7 +74,7 @@ function trafficLines(watch: TrafficWatch, report: TrafficReport, hasFields: boo
       row.perSecond < 10 ? row.perSecond.toFixed(2) : formatCount(Math.round(row.perSecond)),
       formatBytes(row.size),
       row.form ?? '',
-      report.knowsPublishers ? row.publishers.join(', ') : 'not known',
+      row.publishers.join(', ') || 'not known',
       report.knowsSubscribers ? row.subscribers.join(', ') : 'not known',
     ]),
   );

@@ -13,6 +13,7 @@ import {
   compareEnvironments,
   isEqual,
   plannedEnvironment,
+  skippedOf,
   type EnvironmentRow,
   type EnvironmentTable,
 } from '../model/apply/environments.ts';
@@ -90,6 +91,7 @@ function environmentLines({ environments, rows }: EnvironmentTable, hasAll: bool
     ...environments.flatMap(({ label, error }) =>
       error === null ? [] : [`${style.bad('error')} ${label}: ${error.message}`],
     ),
+    ...skippedOf(rows),
     `${formatCountOf(rows.length - same, 'difference')}, ${same} the same.`,
   ];
 }

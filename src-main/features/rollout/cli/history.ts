@@ -40,7 +40,10 @@ export function addDesignHistoryCommands(design: Command, cli: () => Cli): void 
         }
         requireConfirmed(plan.steps, options.confirm, plan.questions);
         for (const remark of plan.remarks) cli().out.remark(remark);
-        const report = await lab.host.call('applied.takeBack', { id });
+        const report = await lab.host.call('applied.takeBack', {
+          id,
+          accepted: plan.questions.map(({ name }) => name),
+        });
         cli().out.answer({ id, ...report }, (style) => reportLines(report, style, 'the state from before'));
         if (report.outcome !== 'applied' && report.outcome !== 'nothing-to-do') process.exitCode = EXIT.refused;
       }),

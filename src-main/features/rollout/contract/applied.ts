@@ -13,5 +13,13 @@ export const applied = {
   'applied.list': topic({ past: 'none', params: z.null(), value: z.array(Applied) }),
   'applied.plan': command({ effect: 'read', input: z.object({ id }), output: TakeBackPlan }),
   /** Undoes an apply, completely or not at all. The undo is recorded too, so it can be undone itself. */
-  'applied.takeBack': command({ effect: 'write', input: z.object({ id }), output: ApplyReport }),
+  'applied.takeBack': command({
+    effect: 'write',
+    input: z.object({
+      id,
+      /** The names in the `questions` that the user has seen. The undo is refused if it has others by now. */
+      accepted: z.array(z.string()).optional(),
+    }),
+    output: ApplyReport,
+  }),
 };

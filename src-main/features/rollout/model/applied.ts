@@ -67,7 +67,7 @@ export const TakeBackPlan = z.object({
   steps: z.array(DesignStep),
   /** Sentences about data that cannot be restored, and about changes that others have made since. */
   remarks: z.array(z.string()),
-  /** The streams in which the undo would delete stored messages. The user must confirm each. */
+  /** The streams in which the undo would delete messages, and the consumers that would skip some. Each needs a yes. */
   questions: z.array(z.object({ name: z.string(), text: z.string() })),
 });
 export type TakeBackPlan = z.infer<typeof TakeBackPlan>;

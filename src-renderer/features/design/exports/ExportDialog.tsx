@@ -44,7 +44,8 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
   const isImage = chosen === 'svg' || chosen === 'png';
   const id = useDesign((state) => state.id);
   const asked = id === null || environment !== null ? undefined : { design: { id }, environment };
-  const { answer: compared } = useAnswer('design.compare', asked);
+  const { answer: compared, error, isCurrent } = useAnswer('design.compare', asked);
+  const isComparing = asked !== undefined && !isCurrent && !isImage;
   const kept = useMemo(
     () => (environment === null ? (compared?.differences.filter((one) => one.kept) ?? []) : []),
     [compared, environment],
@@ -54,8 +55,8 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
       const planned = environment === null ? withKept(design, kept) : inEnvironment(design, environment);
       const differences = chosen === 'png' ? [] : differencesOfExport(planned, chosen);
       return { text: ALL[chosen].text(planned), differences, wrong: null };
-    } catch (error) {
-      return { text: '', differences: [], wrong: error instanceof Error ? error.message : String(error) };
+    } catch (thrown) {
+      return { text: '', differences: [], wrong: thrown instanceof Error ? thrown.message : String(thrown) };
     }
   }, [chosen, design, environment, kept]);
   const isIncomplete = useMemo(() => leavesOut(design), [design]);
@@ -73,10 +74,10 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
       size="lg"
       footer={
         <>
-          <Button size="lg" icon="copy" isDisabled={chosen === 'png'} onPress={() => void copy()}>
+          <Button size="lg" icon="copy" isDisabled={chosen === 'png' || isComparing} onPress={() => void copy()}>
             Copy
           </Button>
-          <Button size="lg" variant="primary" icon="download" onPress={() => void save()}>
+          <Button size="lg" variant="primary" icon="download" isDisabled={isComparing} onPress={() => void save()}>
             {`Save ${fileName}`}
           </Button>
         </>
@@ -99,6 +100,11 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
               kept.flatMap(({ name, kept: values = {} }) => Object.keys(values).map((field) => `${field} of ${name}`)),
             )}
             . An apply keeps them, so the export has them too.
+          </Note>
+        )}
+        {asked && error && !isImage && (
+          <Note kind="plain" title="Without values from the cluster">
+            {error.message} A setting that the design leaves out has its default in the export.
           </Note>
         )}
         {made.differences.length > 0 && (

@@ -86,7 +86,7 @@ function OfSubject({ model, subject, index }: { model: DesignModel; subject: Pla
           )}
           <span className="text-3 fs-11 end">
             {[
-              subject.rate === undefined ? null : `${count(subject.rate)} msg/s`,
+              subject.rate === undefined ? null : `${subject.rate < 10 ? subject.rate : count(subject.rate)} msg/s`,
               subject.size === undefined ? null : bytes(subject.size),
             ]
               .filter(Boolean)

@@ -4,11 +4,13 @@ import { ValueField } from './ValueField.tsx';
 
 export type AnyField = ConfigField<string, string>;
 
+const NO_LIMIT = 'no limit';
+
 interface ConfigValueProps {
   field: AnyField;
   label: string;
   value: unknown;
-  /** The value that applies while the field is empty, if it is not the server's default. */
+  /** The value that applies while the field is empty. */
   otherwise?: unknown;
   help?: string;
   isCell?: boolean;
@@ -22,29 +24,24 @@ interface ConfigValueProps {
  */
 export function ConfigValue({ field, value, otherwise, onTake, ...rest }: ConfigValueProps) {
   const choices = field.choices?.map((choice) => choice.value);
+  const shown = (one: unknown): string =>
+    one !== undefined && one === field.unlimited ? NO_LIMIT : showConfig(one, field.unit);
   return (
     <ValueField
       {...rest}
-      value={showConfig(value, field.unit)}
-      placeholder={otherwise === undefined ? formatDefault(field) : showConfig(otherwise, field.unit)}
+      value={shown(value)}
+      placeholder={otherwise === undefined ? 'not set' : shown(otherwise)}
       isMono
       choices={choices ?? (field.unit === 'switch' ? ['true', 'false'] : undefined)}
       onTake={(text) => {
-        const read = readConfig(text, field.unit);
+        const isUnlimited = field.unlimited !== undefined && text.trim().toLowerCase() === NO_LIMIT;
+        const read = isUnlimited ? { value: field.unlimited } : readConfig(text, field.unit);
         if ('wrong' in read) return read.wrong;
         if (read.value !== undefined && choices && !choices.includes(read.value as string))
           return `Enter one of these values: ${choices.join(', ')}.`;
-        // If the value is for one environment and the value shared by all environments is `true`, store `false`
-        // explicitly. An absent value would not override the shared one.
-        onTake(otherwise === true && text.trim() === 'false' ? false : read.value);
+        onTake(field.unit === 'switch' && text.trim() === 'false' ? false : read.value);
         return null;
       }}
     />
   );
-}
-
-function formatDefault(field: AnyField): string {
-  if (field.default === null || field.default === undefined) return '';
-  if (field.unlimited !== undefined && field.default === field.unlimited) return 'no limit';
-  return showConfig(field.default, field.unit);
 }

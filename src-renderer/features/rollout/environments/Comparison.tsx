@@ -2,7 +2,12 @@ import { useState } from 'react';
 import type { ErrorData } from '#basics/errors/errors.ts';
 import { valueText } from '#features/design/model/compare/value-text.ts';
 import { environmentOn } from '#features/design/model/environment.ts';
-import { isEqual, type EnvironmentRow, type EnvironmentTable } from '#features/rollout/model/apply/environments.ts';
+import {
+  isEqual,
+  skippedOf,
+  type EnvironmentRow,
+  type EnvironmentTable,
+} from '#features/rollout/model/apply/environments.ts';
 import { pathOfDesign } from '#renderer/features/design/designer-path.ts';
 import { saver } from '#renderer/features/design/document/design-saver.ts';
 import { useCall, useTopic } from '#renderer/host/index.ts';
@@ -110,11 +115,17 @@ function Differences({ table: { environments, rows }, sides, onRepair }: Differe
   const [hasAll, setAll] = useState(false);
   const different = rows.filter((row) => !isEqual(row));
   const shown = hasAll ? rows : different;
+  const skipped = skippedOf(rows);
+  const isWhole =
+    skipped.length === 0 &&
+    environments.every(({ error }) => error === null) &&
+    rows.every(({ presence }) => !presence.includes('unknown'));
+  const none = isWhole ? 'No differences' : 'No differences in what was compared';
   return (
     <>
       {environments.map(({ label, error }) => error && <ErrorNote key={label} error={error as ErrorData} />)}
       <Panel
-        title={different.length === 0 ? 'No differences' : counted(different.length, 'difference')}
+        title={different.length === 0 ? none : counted(different.length, 'difference')}
         end={
           <Switch isOn={hasAll} onChange={setAll}>
             Show what is the same too
@@ -131,6 +142,11 @@ function Differences({ table: { environments, rows }, sides, onRepair }: Differe
             </tbody>
           </table>
         )}
+        {skipped.map((text) => (
+          <p key={text} className="text-2 fs-12">
+            {text}
+          </p>
+        ))}
       </Panel>
     </>
   );

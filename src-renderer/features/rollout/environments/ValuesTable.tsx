@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { isSameValue } from '#features/config/model/config-diff.ts';
 import { consumerFields } from '#features/config/model/consumer/index.ts';
 import { streamFields } from '#features/config/model/stream/index.ts';
 import { consumerName, type Design, type PlannedEnvironment } from '#features/design/model/document.ts';
@@ -128,7 +129,8 @@ function Rows({ entry: { list, at, item, name }, names }: { entry: Entry; names:
   const [added, setAdded] = useState<readonly string[]>([]);
   const shown = new Set([...USUAL[list], ...names.flatMap((name) => Object.keys(ownValues(item, name))), ...added]);
   const fields = FIELDS[list].filter((field) => !NAMING_FIELDS.has(field.name));
-  const take = (environment: string | null, field: AnyField, value: unknown) => {
+  const take = (environment: string | null, field: AnyField, entered: unknown) => {
+    const value = entered ?? afterClearing(item, environment, field);
     const step = { list, at, remove: 1, insert: [withValues(item, environment, { [field.name]: value })] } as EditStep;
     useDesign.getState().change({ title: `Change ${field.name} of ${name}`, steps: [step] });
   };
@@ -182,4 +184,14 @@ function Rows({ entry: { list, at, item, name }, names }: { entry: Entry; names:
         ))}
     </tbody>
   );
+}
+
+/**
+ * What a cleared cell leaves in the design. If no value would remain, that is the server's default, because an apply
+ * keeps the cluster's value of a field that the design leaves out. A second clearing leaves the field out.
+ */
+function afterClearing(item: Configured, environment: string | null, { name, default: usual }: AnyField): unknown {
+  if (environment !== null && item[name] !== undefined) return undefined;
+  const before = environment === null ? item[name] : ownValues(item, environment)[name];
+  return before === undefined || isSameValue(before, usual) ? undefined : (usual ?? undefined);
 }

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Applied } from '#features/rollout/model/applied.ts';
 import { PHASE_LABELS } from '#features/rollout/model/rename/format.ts';
 import type { RenamePlan } from '#features/rollout/model/rename/rename.ts';
-import { useAnswer, useCall, useTopic } from '#renderer/host/index.ts';
+import { useCall, useFreshAnswer, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { navigate } from '#renderer/state/route.ts';
@@ -106,7 +106,7 @@ function PlannedRename({ from, to }: Names) {
   const [round, setRound] = useState(0);
   // Poll, because the condition that a phase waits for can change at any time.
   const poll = Math.floor(useNow(POLL_MS) / POLL_MS);
-  const { answer: plan, error } = useAnswer('rename.plan', { from, to }, { again: poll + round });
+  const { answer: plan, error } = useFreshAnswer('rename.plan', { from, to }, `${poll} ${round}`);
   const apply = useCall('rename.apply');
   const [report, setReport] = useState<Parameters<typeof ApplyReportView>[0]['report'] | null>(null);
   const last = useTopic('applied.list', null)?.find(
@@ -226,7 +226,7 @@ function PhaseRow({ names, plan, phase: { phase, state, steps }, isBusy, last, o
 
 function UsersPanel({ from, to }: Names) {
   const again = Math.floor(useNow(POLL_MS) / POLL_MS);
-  const { answer, error } = useAnswer('rename.users', { from, to }, { again });
+  const { answer, error } = useFreshAnswer('rename.users', { from, to }, again);
   if (error) return <ErrorNote error={error} />;
   if (!answer) return null;
   const { users, knowsPublishers, knowsSubscribers } = answer;

@@ -1,20 +1,25 @@
 import { useState } from 'react';
 import type { Applied } from '#features/rollout/model/applied.ts';
-import { useAnswer, useCall } from '#renderer/host/index.ts';
+import { useCall, useFreshAnswer } from '#renderer/host/index.ts';
+import { useNow } from '#renderer/state/now.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
+import { withCode } from '#renderer/ui/with-code.tsx';
 import { ApplyReportView } from '../compare/ApplyReportView.tsx';
 import { IrreversibleNote } from '../compare/IrreversibleNote.tsx';
 import styles from './namespace.module.css';
 
+const POLL_MS = 1_000;
+
 /** Shows the steps that undo an applied change, and runs them. */
 export function TakeBackDialog({ id, title, onClose }: Pick<Applied, 'id' | 'title'> & { onClose: () => void }) {
-  const { answer: plan, error } = useAnswer('applied.plan', { id });
   const takeBack = useCall('applied.takeBack');
   const [report, setReport] = useState<Applied['report'] | null>(null);
-  const takeNow = async () => setReport((await takeBack.call({ id })) ?? null);
+  const { answer: plan, error } = useFreshAnswer('applied.plan', report ? undefined : { id }, useNow(POLL_MS));
+  const accepted = plan?.questions.map(({ name }) => name) ?? [];
+  const takeNow = async () => setReport((await takeBack.call({ id, accepted })) ?? null);
   const refused = plan?.steps.some((step) => step.refused.length > 0) ?? false;
   return (
     <Dialog
@@ -27,7 +32,7 @@ export function TakeBackDialog({ id, title, onClose }: Pick<Applied, 'id' | 'tit
         !report && (
           <Button
             size="lg"
-            variant="primary"
+            variant={plan?.questions.length ? 'danger' : 'primary'}
             busy={takeBack.isBusy}
             isDisabled={!plan || refused}
             onPress={() => void takeNow()}
@@ -37,14 +42,14 @@ export function TakeBackDialog({ id, title, onClose }: Pick<Applied, 'id' | 'tit
         )
       }
     >
-      {error && <ErrorNote error={error} />}
+      {error && !report && !takeBack.isBusy && <ErrorNote error={error} />}
       {takeBack.error && <ErrorNote error={takeBack.error} />}
       {report && <ApplyReportView report={report} done="Taken back" />}
       {plan && !report && (
         <>
           <IrreversibleNote steps={plan.steps} />
           {plan.questions.length > 0 && (
-            <Note kind="down" title="This deletes stored messages">
+            <Note kind="down" title="This loses messages">
               {plan.questions.map(({ name, text }) => (
                 <p key={name}>{text}</p>
               ))}
@@ -53,7 +58,7 @@ export function TakeBackDialog({ id, title, onClose }: Pick<Applied, 'id' | 'tit
           {plan.remarks.length > 0 && (
             <Note kind="late" title="Before you do this">
               {plan.remarks.map((text) => (
-                <p key={text}>{text}</p>
+                <p key={text}>{withCode(text)}</p>
               ))}
             </Note>
           )}

@@ -3,7 +3,7 @@ import type { ErrorData } from '#basics/errors/errors.ts';
 import { fieldLines } from '#features/rollout/model/traffic/payload-shape.ts';
 import type { TrafficReport, TrafficWatch } from '#features/rollout/model/traffic/traffic.ts';
 import { createDesign } from '#renderer/features/design/document/design-files.ts';
-import { useAnswer, useCall, useHost, useTopic } from '#renderer/host/index.ts';
+import { useCall, useFreshAnswer, useHost, useTopic } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
@@ -42,7 +42,7 @@ export function TrafficTab() {
   const asked =
     watch === undefined || watch.at === 'idle' ? undefined : { plan: plan === NO_PLAN ? null : { id: plan } };
   const again = isRunning ? Math.floor(now / REFRESH_MS) : watch?.at === 'ended' ? watch.endedAt : null;
-  const { answer: report, error } = useAnswer('traffic.report', asked, { again });
+  const { answer: report, error } = useFreshAnswer('traffic.report', asked, again ?? '');
   return (
     <>
       <Panel title="Listen to the traffic" end={watch && watch.at !== 'idle' ? <WatchState watch={watch} /> : null}>
@@ -146,7 +146,7 @@ function CreateButton({ report }: { report: TrafficReport }) {
 function TrafficTable({ report }: { report: TrafficReport }) {
   const observed = report.rows.filter(({ messages }) => messages > 0);
   const names = (isKnown: boolean, all: readonly string[]): string =>
-    !isKnown ? 'Not known' : all.length === 0 ? 'None seen' : all.join(', ');
+    !isKnown ? 'Not known' : all.length === 0 ? 'None with a name' : all.join(', ');
   return (
     <div className="stack">
       {report.silent.length > 0 && (
@@ -196,12 +196,15 @@ function TrafficTable({ report }: { report: TrafficReport }) {
                     </details>
                   )}
                 </td>
-                <td>{names(report.knowsPublishers, row.publishers)}</td>
+                <td>{names(row.publishers.length > 0, row.publishers)}</td>
                 <td>{names(report.knowsSubscribers, row.subscribers)}</td>
               </tr>
             ))}
           </tbody>
         </table>
+      )}
+      {report.knowsPublishers && observed.some(({ publishers }) => publishers.length === 0) && (
+        <p className="text-3">Jetlab looks for publishers only now and then, so it can miss a short burst.</p>
       )}
       {observed.length > MAX_SHOWN && <p className="text-3">The {MAX_SHOWN} busiest subjects.</p>}
       {report.left > 0 && (

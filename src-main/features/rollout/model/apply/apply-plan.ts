@@ -40,6 +40,8 @@ export interface ApplyStep {
    * the user did not request the deletion explicitly, for example during the set-up of a project or an undo.
    */
   question?: string;
+  /** Says which waiting messages a consumer no longer gets. An undo asks for confirmation of that. */
+  skips?: string;
   request:
     | { do: 'put-stream'; config: Config; isNew: boolean }
     | { do: 'delete-stream'; stream: string }

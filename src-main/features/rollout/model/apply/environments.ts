@@ -5,6 +5,7 @@ import { ConnectionId } from '#basics/nats/connection.ts';
 import { isSameValue } from '#features/config/model/config-diff.ts';
 import { withConsumerDefaults } from '#features/config/model/consumer/index.ts';
 import { withStreamDefaults } from '#features/config/model/stream/index.ts';
+import { describeLeftOut, leftOut, type AssetKind } from '#features/design/model/compare/left-out.ts';
 import { withoutServerFields, type LiveAssets } from '#features/design/model/compare/live.ts';
 import { DesignSource } from '#features/design/model/design.ts';
 import {
@@ -42,6 +43,8 @@ export const EnvironmentRow = z.object({
   presence: z.array(Presence),
   /** Fields with different values. A value is `null` where the field is not set, or where the asset is missing. */
   fields: z.array(z.object({ field: z.string(), values: z.array(z.unknown()) })),
+  /** The values of a cluster that were not compared, because a design leaves them out. */
+  skipped: z.string().optional(),
 });
 export type EnvironmentRow = z.infer<typeof EnvironmentRow>;
 
@@ -107,11 +110,13 @@ export function compareEnvironments(environments: readonly Environment[]): Envir
       );
       return [values, planned].some((some) => some.some((value) => !isSameValue(value, some[0])));
     });
+    const skipped = kind === 'stream' || kind === 'consumer' ? notCompared(kind, environments, configs) : null;
     return {
       kind,
       name,
       presence,
       fields: fields.map((field) => ({ field, values: configs.map((config) => config?.[field] ?? null) })),
+      ...(skipped !== null && { skipped }),
     };
   });
   return rows.toSorted(
@@ -120,6 +125,20 @@ export function compareEnvironments(environments: readonly Environment[]): Envir
       ORDER.indexOf(a.kind) - ORDER.indexOf(b.kind) ||
       (a.name < b.name ? -1 : 1),
   );
+}
+
+function notCompared(kind: AssetKind, environments: readonly Environment[], configs: (Config | null)[]): string | null {
+  const of = (plan: 'stated' | undefined) =>
+    configs.flatMap((config, at) => (config && environments[at]?.plan === plan ? [config] : []));
+  const kept = of('stated').flatMap((planned) =>
+    of(undefined).flatMap((live) => Object.entries(leftOut(kind, planned, live))),
+  );
+  return kept.length === 0 ? null : describeLeftOut(kind, Object.fromEntries(kept));
+}
+
+/** A sentence for each asset that was not compared whole. */
+export function skippedOf(rows: readonly EnvironmentRow[]): string[] {
+  return rows.flatMap(({ name, skipped }) => (skipped === undefined ? [] : [`Not compared in ${name}: ${skipped}.`]));
 }
 
 const ORDER = EnvironmentRow.shape.kind.options;

@@ -10,6 +10,7 @@ import {
 } from '#features/design/model/document.ts';
 import { isRelay, relayFromNow } from '../rename/relay.ts';
 import type { ApplyStep } from './apply-plan.ts';
+import { undoneConsumer, undoneStream } from './undo-fields.ts';
 
 type Assets = Pick<Design, 'streams' | 'consumers' | 'mappings' | 'roles'>;
 
@@ -82,25 +83,33 @@ export function touchedBy(steps: readonly ApplyStep[], live: LiveAssets): Touche
  * @param options.positions the newest sequence of each stream
  */
 export function takeBackPlan(
-  { before, created }: Touched,
+  { before, after, created }: Touched,
   live: LiveAssets,
   options: { restored: ReadonlySet<string>; positions: Readonly<Record<string, number>> },
 ): { design: Design; remove: ReadonlySet<string> } {
   const streams = before.streams.map((stream) => {
     const there = live.streams.find((candidate) => candidate.name === stream.name);
-    if (there === undefined && isRelay(stream.name)) return relayFromNow(stream, options.positions);
-    return withoutLaterFields(stream, there);
+    if (there === undefined)
+      return isRelay(stream.name) ? relayFromNow(stream, options.positions) : withoutServerFields(stream);
+    return undoneStream(
+      stream,
+      after.streams.find(({ name }) => name === stream.name),
+      there,
+    );
   });
   const consumers = before.consumers
     .filter(({ stream }) => !options.restored.has(stream))
-    .map((consumer) => withoutLaterFields(consumer, consumersNamed(live, consumer.stream, consumerName(consumer))[0]));
+    .map((consumer) => {
+      const [applied, there] = [after, live].map(
+        (all) => consumersNamed(all, consumer.stream, consumerName(consumer))[0],
+      );
+      return there === undefined ? withoutServerFields(consumer) : undoneConsumer(consumer, applied, there);
+    });
   const { mappings, roles } = before;
   return { design: { ...emptyDesign('before'), streams, consumers, mappings, roles }, remove: new Set(created) };
 }
 
-/**
- * Describes each item that has been changed or deleted since the apply. Undoing the apply overwrites those changes too.
- */
+/** Describes each item that has been changed or deleted since the apply. */
 export function changedSince({ after }: Touched, live: LiveAssets): string[] {
   return compareWithLive({ ...emptyDesign('after'), ...after }, live)
     .filter(({ state }) => state === 'differs' || state === 'plan-only')
@@ -123,18 +132,6 @@ export function takenSince({ before, created }: Touched, live: LiveAssets): stri
   );
 }
 
-/**
- * Returns the earlier configuration, with `null` for each field that has been added since. An apply compares only the
- * fields that a plan has, so without the `null` the undo would keep those fields.
- */
-function withoutLaterFields<T extends object>(before: T, there: object | undefined): T {
-  const own = withoutServerFields(before);
-  const later = Object.keys(there === undefined ? {} : withoutServerFields(there)).filter(
-    (field) => !(field in own) && !field.startsWith('filter_subject'),
-  );
-  return { ...Object.fromEntries(later.map((field) => [field, null])), ...own };
-}
-
 function changesOf<T>(next: readonly T[], last: readonly T[], keyOf: (item: T) => string) {
   const without = (some: readonly T[], others: readonly T[]): T[] => {
     const same = new Set(others.map((other) => JSON.stringify(other)));
@@ -145,8 +142,8 @@ function changesOf<T>(next: readonly T[], last: readonly T[], keyOf: (item: T) =
   return { before: without(last, next), after: without(next, last), created };
 }
 
-function consumersNamed(live: LiveAssets, stream: string, name: string): PlannedConsumer[] {
-  return live.consumers.filter((consumer) => consumer.stream === stream && consumerName(consumer) === name);
+function consumersNamed({ consumers }: Pick<LiveAssets, 'consumers'>, stream: string, name: string): PlannedConsumer[] {
+  return consumers.filter((consumer) => consumer.stream === stream && consumerName(consumer) === name);
 }
 
 function nameOf(config: Record<string, unknown>): string {

@@ -65,6 +65,7 @@ export function withoutRequests({
   request: _request,
   undo: _undo,
   question: _question,
+  skips: _skips,
   ...step
 }: ApplyStep): DesignStep {
   return step;

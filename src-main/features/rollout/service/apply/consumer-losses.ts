@@ -1,9 +1,11 @@
+import { formatFew } from '#basics/text/count.ts';
 import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { describeLosses, reasonOfLoss, type InterestChange } from '#features/consumer/model/retained.ts';
 import { interestLosses } from '#features/consumer/service/interest-losses.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ApplyStep } from '../../model/apply/apply-plan.ts';
+import { skippedFilters } from './skipped-messages.ts';
 
 const POSITION = 'The consumer has delivered messages, and a new one does not know which are acked.';
 
@@ -39,13 +41,26 @@ export async function withConsumerLosses(steps: readonly ApplyStep[], account: A
       const of = interestChangeOf(step);
       // Ignore a stream that does not respond: its own step reports that.
       const losses = of && (await interestLosses(account, of.stream, of.change).catch(() => null));
-      if (of === null || losses === null) return step;
+      if (of === null || losses === null) return withSkipped(step, account);
       const reason = reasonOfLoss(of.change.kind, of.change.name, losses);
       const words = `${of.stream} deletes ${describeLosses(losses)}. ${reason.replace(/\.$/, '')}`;
       const irreversible = step.irreversible ?? 'Jetlab does not save the messages that the stream deletes.';
       return { ...step, loses: [...step.loses, words], irreversible };
     }),
   );
+}
+
+/** Says if a narrower filter leaves messages undelivered that the stream keeps. */
+async function withSkipped(step: ApplyStep, account: AccountSession): Promise<ApplyStep> {
+  const { request, undo } = step;
+  const of = interestChangeOf(step);
+  if (of === null || request.do !== 'put-consumer' || undo.do !== 'put-consumer') return step;
+  const { name } = of.change;
+  const filters = { now: filtersOf(undo.config), next: filtersOf(request.config) };
+  const skipped = await skippedFilters(account, { stream: of.stream, name }, filters).catch(() => []);
+  if (skipped.length === 0) return step;
+  const skips = `${name} does not get waiting messages on ${formatFew(skipped)} that its new filter does not match`;
+  return { ...step, loses: [...step.loses, skips], skips };
 }
 
 /**

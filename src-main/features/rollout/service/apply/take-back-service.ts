@@ -1,5 +1,5 @@
 import { commandError } from '#basics/errors/command-errors.ts';
-import { formatCountOf } from '#basics/text/count.ts';
+import { formatCountOf, formatFew } from '#basics/text/count.ts';
 import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { Target } from '#features/target/service/target.ts';
@@ -40,11 +40,11 @@ export class TakeBackService {
         const { steps, remarks, questions } = await this.#plan(log.read(id));
         return { steps: steps.map(withoutRequests), remarks, questions };
       },
-      'applied.takeBack': ({ id }, { actor }) => this.#takeBack(log.read(id), actor),
+      'applied.takeBack': ({ id, accepted }, { actor }) => this.#takeBack(log.read(id), actor, accepted),
     });
   }
 
-  async #takeBack(record: AppliedRecord, by: Actor): Promise<ApplyReport> {
+  async #takeBack(record: AppliedRecord, by: Actor, accepted: readonly string[] | undefined): Promise<ApplyReport> {
     if (record.takenBackAt !== null) {
       throw commandError('not-allowed', {
         reason: 'this apply was already taken back',
@@ -53,7 +53,13 @@ export class TakeBackService {
     }
     const { applier, log } = this.#options;
     return applier.inTurn(async () => {
-      const { steps, live } = await this.#plan(record);
+      const { steps, live, questions } = await this.#plan(record);
+      const unseen = questions.filter(({ name }) => accepted?.includes(name) === false);
+      if (unseen.length > 0)
+        throw commandError('not-allowed', {
+          reason: `by now this would lose messages of ${formatFew(unseen.map(({ name }) => name))}`,
+          wayOut: 'Nothing was changed. Look at the steps again.',
+        });
       const about = { by, title: `Taken back: ${record.title}`, takesBack: record.id };
       const report = await applier.apply(steps, live, about);
       const isBack = report.outcome === 'applied' || report.outcome === 'nothing-to-do';
@@ -99,9 +105,12 @@ export class TakeBackService {
       live,
       steps: [...relays, ...steps.filter((step) => !relays.includes(step))],
       // A step on a relay stream needs no confirmation, because the relay's messages are copies.
-      questions: steps.flatMap(({ kind, name, title, question }) =>
-        kind === 'stream' && question !== undefined && !isRelay(name) ? [{ name, text: `${title}. ${question}` }] : [],
-      ),
+      questions: steps.flatMap(({ kind, name, title, question, skips }) => {
+        if (skips !== undefined) return [{ name, text: `${skips}.` }];
+        return kind === 'stream' && question !== undefined && !isRelay(name)
+          ? [{ name, text: `${title}. ${question}` }]
+          : [];
+      }),
       remarks: [
         ...(relays.length > 0 ? ['Subscribers of the old name can miss messages for a moment.'] : []),
         ...changedSince(record.touched, live).map((what) => `Changed since then: ${what}.`),

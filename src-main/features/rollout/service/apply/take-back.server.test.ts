@@ -1,4 +1,5 @@
-import { jetstream } from '@nats-io/jetstream';
+import { jetstream, jetstreamManager } from '@nats-io/jetstream';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { TestCore } from '#core/testing/test-core.ts';
@@ -65,4 +66,72 @@ test('takes an apply back with its deleted streams, and that back too', async ()
   expect(again?.title).toBe('Taken back: Design second');
   expect(await host.call('applied.takeBack', { id: again?.id ?? '' })).toMatchObject({ outcome: 'applied' });
   expect(await differences(SECOND)).toEqual([]);
+});
+
+const lastApplied = (): string => core.topic('applied.list', null).value[0]?.id ?? '';
+
+test('an undo takes back the fields and subjects of its apply, and keeps what another client has changed', async () => {
+  const { streams } = await jetstreamManager(await core.connect());
+  const values = { max_age: [60e9, 3_600e9, 7_200e9], max_msgs: [-1, 5, 9], description: ['a', 'b', 'c'] };
+  const fields = Object.keys(values) as (keyof typeof values)[];
+  const cases = fc.record({
+    ours: fc.subarray(fields),
+    theirs: fc.subarray(fields),
+    applied: fc.subarray(['u.a', 'u.b', 'u.ours'], { minLength: 1 }),
+    added: fc.subarray(['u.theirs']),
+  });
+  const config = (names: typeof fields, at: number) =>
+    Object.fromEntries(names.map((name) => [name, values[name][at]]));
+
+  for (const { ours, theirs, applied, added } of await fc.sample(cases, { numRuns: 12 })) {
+    const before = await streams.add({ name: 'U', subjects: ['u.a', 'u.b'], ...config(fields, 0) });
+    const planned = { name: 'U', subjects: applied, max_bytes: 1_000_000, ...config(ours, 1) };
+    const text = JSON.stringify({ version: 1, name: 'undo', streams: [planned] });
+    expect(await core.call('design.apply', { design: { text } })).toMatchObject({ outcome: 'applied' });
+    await streams.update('U', { subjects: [...applied, ...added], ...config(theirs, 2) });
+
+    expect(await core.call('applied.takeBack', { id: lastApplied() })).toMatchObject({ outcome: 'applied' });
+
+    const now = (await streams.info('U')).config;
+    expect(now).toEqual({
+      ...before.config,
+      ...config(theirs, 2),
+      ...config(ours, 0),
+      subjects: ['u.a', 'u.b', ...added],
+    });
+    await streams.delete('U');
+  }
+});
+
+test('a narrower filter names the waiting messages that it skips, and an undo asks about them', async () => {
+  const js = jetstream(await core.connect());
+  const filtered = (...filter_subjects: string[]) => ({
+    design: {
+      text: JSON.stringify({
+        version: 1,
+        name: 'filters',
+        streams: [{ name: 'F', subjects: ['f.>'] }],
+        consumers: [{ stream: 'F', durable_name: 'reader', filter_subjects }],
+      }),
+    },
+  });
+  const losses = async (...filters: string[]) =>
+    (await core.call('design.compare', filtered(...filters))).steps.flatMap(({ loses }) => loses);
+  await core.call('design.apply', filtered('f.old.*'));
+  await core.call('design.apply', filtered('f.old.*', 'f.new.*'));
+  const id = lastApplied();
+  await js.publish('f.old.a');
+  expect((await core.call('applied.plan', { id })).questions).toEqual([]);
+
+  await js.publish('f.new.a');
+
+  expect((await core.call('applied.plan', { id })).questions).toEqual([
+    { name: 'F/reader', text: expect.stringContaining('waiting messages on f.new.*') },
+  ]);
+  await expect(core.call('applied.takeBack', { id, accepted: [] })).rejects.toThrow('messages of F/reader');
+  expect(await losses('f.old.a', 'f.new.a')).toEqual([]);
+  expect(await losses('f.old.b', 'f.new.a')).toEqual([expect.stringContaining('waiting messages on f.old.*')]);
+  const reader = await js.consumers.get('F', 'reader');
+  for (const _ of ['old', 'new']) await (await reader.next())?.ackAck();
+  expect((await core.call('applied.plan', { id })).questions).toEqual([]);
 });
