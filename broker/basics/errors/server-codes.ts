@@ -262,7 +262,8 @@ export const SERVER_ADVICE: Record<number, string> = {
   10201: 'A message id is already in the batch or in the stream. Use each id once, and start a new batch.',
   10202: 'The cluster is already adding or removing a server. Wait until this is done.',
   10203: 'The source must be another subject of the same stream, without * or >.',
-  10204: 'The consumer cannot start from this message. The server names the reason. Choose another message.',
+  10204:
+    'A reset needs the deliver_policy all, by_start_sequence or by_start_time, and cannot go before that start. Otherwise, create another consumer.',
   10205: 'This stream does not allow fast batches. Turn on allow_batched.',
   10206: 'The reply subject does not have the form of a fast batch. Publish with a client that supports fast batches.',
   10207: 'A batch id can have at most 64 characters.',

@@ -155,7 +155,7 @@ export const deleteConsumer = defineAction<OnConsumer>({
   title: ({ consumer }) => `Delete ${consumer}`,
   detail: () => 'deletes its position',
   cli: ({ stream, consumer }) => `nats consumer rm ${shellWord(stream)} ${shellWord(consumer)} --force`,
-  async run(context, { host }) {
+  async run(context, { host, world }) {
     const { stream, consumer } = context;
     const remove = async () => {
       await host.call('consumer.remove', { ...key(context), confirm: consumer });
@@ -163,10 +163,13 @@ export const deleteConsumer = defineAction<OnConsumer>({
       if (currentPath().startsWith(consumerPath(stream, consumer))) navigate(streamPath(stream, 'consumers'));
     };
     const change = { kind: 'remove', name: consumer } as const;
-    // Ask the host which messages the stream would lose if the consumer were deleted. Ignore errors, so that an
-    // unresponsive stream does not prevent the deletion.
-    const losses = await host.call('consumer.losses', { stream, change }).catch(() => null);
-    if (losses === null) return remove();
+    if (world.streams?.find(({ name }) => name === stream)?.retention === 'limits') return remove();
+    // The servers delete a consumer also while its stream cannot answer.
+    const check = await host.call('consumer.losses', { stream, change }).then(
+      (answer) => ({ answer, error: null }),
+      (thrown: unknown) => ({ answer: null, error: toErrorData(thrown, 'consumer.losses') }),
+    );
+    if (check.answer === null && check.error === null) return remove();
     openDialog((close) => (
       <ConfirmDialog
         title={`Delete ${consumer}`}
@@ -176,7 +179,7 @@ export const deleteConsumer = defineAction<OnConsumer>({
         explain={(thrown) => toErrorData(thrown, 'consumer.remove')}
         onClose={close}
       >
-        <InterestLossNote stream={stream} change={change} losses={losses} />
+        <InterestLossNote stream={stream} change={change} check={check} />
       </ConfirmDialog>
     ));
   },

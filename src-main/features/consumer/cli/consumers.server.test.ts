@@ -73,6 +73,10 @@ test('refuses a filter that makes a work queue delete waiting messages, until th
   );
   expect(kept).toMatchObject({ code: 0, out: 'Changed worker of JOBS.\n' });
   expect(await take(1)).toEqual(['jobs.b']);
+  expect(await lab.run('consumer', 'reset', 'JOBS', 'worker', '--to', '10')).toMatchObject({
+    code: 1,
+    err: expect.stringContaining('worker skips the next 6 messages'),
+  });
   await client.close();
 });
 

@@ -1,6 +1,7 @@
 import type { Command } from 'commander';
-import { isJetlabError } from '#basics/errors/errors.ts';
+import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import { natsError } from '#basics/errors/nats-errors.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { visibleJson } from '#basics/text/visible-text.ts';
 import { comingTime, integer } from '#cli/arguments.ts';
@@ -21,6 +22,7 @@ import { readConfigFile } from '#features/stream/cli/config-file.ts';
 import { languageOption } from '#features/stream/cli/stream-files.ts';
 import type { ConsumerDetail } from '#features/stream/model/consumer.ts';
 import { ledBy } from '#features/target/cli/led-by.ts';
+import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { consumerError } from '../model/errors.ts';
 import { describeLosses, reasonOfLoss } from '../model/retained.ts';
 import { addNextCommand } from './next.ts';
@@ -114,6 +116,7 @@ export function consumerCommand(consumer: Command, cli: () => Cli): void {
     .action((stream: string, name: string, { to, confirm }: { to: ResetTo; confirm?: string }) =>
       withLab(cli(), async (lab) => {
         await requireAccepted(lab, cli(), stream, { kind: 'reset', name, to }, { confirm });
+        if (to.at === 'sequence') await confirmSkipAhead(lab, cli(), { stream, name, sequence: to.sequence }, confirm);
         const reset = await lab.host.call('consumer.reset', { stream, name, to });
         cli().out.answer(reset, () => `${name} continues at sequence ${reset.sequence}.`);
       }),
@@ -178,14 +181,31 @@ async function requireAccepted(
   change: InputOf<'consumer.losses'>['change'],
   { confirm }: Pick<LossOptions, 'confirm'>,
 ): Promise<void> {
-  // Skip the check if the stream does not respond. The change then fails with that error anyway.
-  const losses = await lab.host.call('consumer.losses', { stream, change }).catch(() => null);
+  const losses = await lab.host.call('consumer.losses', { stream, change }).catch((error: unknown) => {
+    // After an election the change would succeed unchecked. Any other cause refuses the change too, or is an account
+    // that may not read the stream.
+    if (confirm !== change.name && error instanceof JetlabError && isTransient(error)) throw error;
+    return null;
+  });
   if (losses === null) return;
   const lost = describeLosses(losses);
   const reason = reasonOfLoss(change.kind, change.name, losses);
   if (confirm === change.name) return cli.out.remark(`${stream} deletes ${lost}. ${reason}`);
   const canKeep = change.kind === 'filter' && !losses.isAtOnce;
   throw consumerError('consumer-change-loses', { stream, consumer: change.name, lost, reason, canKeep });
+}
+
+/** The server accepts a sequence that its stream has not reached. */
+async function confirmSkipAhead(
+  { host }: Lab,
+  cli: Cli,
+  { stream, name, sequence }: { stream: string; name: string; sequence: number },
+  confirm: string | undefined,
+): Promise<void> {
+  const last = (await host.call('stream.get', { name: stream })).state.last_seq;
+  if (sequence <= last + 1) return;
+  const effect = `${stream} ends at sequence ${last}, so ${name} skips the next ${formatCountOf(sequence - last - 1, 'message')}.`;
+  requireLossConfirmed(cli, { name, effect }, confirm);
 }
 
 async function update(

@@ -1,8 +1,9 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { ErrorData } from '#basics/errors/errors.ts';
-import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { DeadLetter, DeadLetterCapture } from '#features/consumer/model/dead-letters.ts';
-import { useHost } from '#renderer/host/index.ts';
+import type { OutputOf } from '#features/contracts.ts';
+import { callOrToast } from '#renderer/actions/toast-refusal.ts';
+import { useFreshAnswer, useHost } from '#renderer/host/index.ts';
 
 interface Letters {
   letters: readonly DeadLetter[];
@@ -15,6 +16,8 @@ interface Letters {
   reload: () => void;
 }
 
+type Page = OutputOf<'deadLetters.list'>;
+
 const PAGE = 50;
 
 /**
@@ -22,47 +25,32 @@ const PAGE = 50;
  */
 export function useLetters(capture: DeadLetterCapture | undefined, filter: string): Letters {
   const host = useHost();
-  const [read, setRead] = useState<{ letters: DeadLetter[]; next: number | null } | null>(null);
-  const [error, setError] = useState<ErrorData | null>(null);
-  const [tries, setTries] = useState(0);
+  const [reloads, setReloads] = useState(0);
   const isCaptured = capture?.at === 'captured';
-  const newest = isCaptured ? `${capture.lastSeq} ${capture.messages}` : '';
   const [stream, consumer] = filter.split('/').map((part) => part.trim());
   const of = { stream: stream || null, consumer: consumer || null };
-  const ofKey = JSON.stringify(of);
-  const ask = (before: number | null) =>
-    host.call('deadLetters.list', { before, limit: PAGE, ...(JSON.parse(ofKey) as typeof of) });
+  const { answer: first, error } = useFreshAnswer(
+    'deadLetters.list',
+    isCaptured ? { before: null, limit: PAGE, ...of } : undefined,
+    isCaptured ? `${capture.lastSeq} ${capture.messages} ${reloads}` : '',
+  );
+  // Further pages belong to the first page that they follow.
+  const [longer, setLonger] = useState<{ first: Page; all: Page } | null>(null);
+  const read = longer?.first === first ? longer.all : first;
 
-  useEffect(() => {
-    if (!isCaptured) return undefined;
-    let isOver = false;
-    const asked = JSON.parse(ofKey) as { stream: string | null; consumer: string | null };
-    host.call('deadLetters.list', { before: null, limit: PAGE, ...asked }).then(
-      (answer) => {
-        if (isOver) return;
-        setRead(answer);
-        setError(null);
-      },
-      (refusal: unknown) => !isOver && setError(toErrorData(refusal, 'deadLetters.list')),
-    );
-    return () => {
-      isOver = true;
-    };
-  }, [host, isCaptured, newest, ofKey, tries]);
+  async function more(): Promise<void> {
+    if (first === null || read === null || read.next === null) return;
+    const { letters, next } = await host.call('deadLetters.list', { before: read.next, limit: PAGE, ...of });
+    setLonger({ first, all: { letters: [...read.letters, ...letters], next } });
+  }
 
   return {
     letters: isCaptured ? (read?.letters ?? []) : [],
     of,
-    error,
+    error: isCaptured ? error : null,
     isRead: read !== null,
     hasMore: read !== null && read.next !== null,
-    more() {
-      if (read === null || read.next === null) return;
-      ask(read.next).then(
-        (answer) => setRead({ letters: [...read.letters, ...answer.letters], next: answer.next }),
-        (refusal: unknown) => setError(toErrorData(refusal, 'deadLetters.list')),
-      );
-    },
-    reload: () => setTries((before) => before + 1),
+    more: () => void callOrToast('deadLetters.list', more()),
+    reload: () => setReloads(reloads + 1),
   };
 }

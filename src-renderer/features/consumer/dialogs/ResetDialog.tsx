@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { InputOf } from '#features/contracts.ts';
-import { useAnswer, useWork } from '#renderer/host/index.ts';
+import { useAnswer, useTopic, useWork } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -34,10 +34,11 @@ export function ResetDialog({ stream, consumer, onReset, onClose }: ResetDialogP
   const [sequence, setSequence] = useState('');
   const [time, setTime] = useState('');
   const { isBusy, error, run } = useWork('consumer.reset');
-  const read = readReset(at, sequence, time);
+  const lastSeq = useTopic('stream.list', null)?.find(({ name, untold }) => name === stream && !untold)?.last_seq;
+  const read = readReset(at, sequence, time, lastSeq);
   const change = 'to' in read ? ({ kind: 'reset', name: consumer, to: read.to } as const) : null;
   const asked = change === null ? undefined : { stream, change };
-  const { answer: losses } = useAnswer('consumer.losses', asked, { quietMs: 250 });
+  const check = useAnswer('consumer.losses', asked, { quietMs: 250 });
   const reset = (to: To) =>
     run(async () => {
       const done = await onReset(to);
@@ -59,7 +60,7 @@ export function ResetDialog({ stream, consumer, onReset, onClose }: ResetDialogP
           size="lg"
           variant="primary"
           busy={isBusy}
-          isDisabled={'error' in read}
+          isDisabled={'error' in read || !check.isCurrent}
           onPress={() => void ('to' in read && reset(read.to))}
         >
           Reset {consumer}
@@ -85,7 +86,7 @@ export function ResetDialog({ stream, consumer, onReset, onClose }: ResetDialogP
           {(ids) => <Input {...ids} mono autoFocus type="datetime-local" step={1} value={time} onChange={setTime} />}
         </Field>
       )}
-      {losses && change && <InterestLossNote stream={stream} change={change} losses={losses} />}
+      {change && check.isCurrent && <InterestLossNote stream={stream} change={change} check={check} />}
       {error && <ErrorNote error={error} />}
     </Dialog>
   );

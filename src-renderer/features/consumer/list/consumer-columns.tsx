@@ -61,6 +61,7 @@ export function consumerColumns(options: {
     {
       id: 'waiting',
       title: 'Waiting pulls',
+      isOptional: true,
       width: '92px',
       isNumber: true,
       compare: byNumber((row) => row.figures.num_waiting),
@@ -69,6 +70,7 @@ export function consumerColumns(options: {
     {
       id: 'floor',
       title: 'Above ack floor',
+      isOptional: true,
       width: '108px',
       isNumber: true,
       compare: byNumber((row) => row.floorLag),
@@ -77,6 +79,7 @@ export function consumerColumns(options: {
     {
       id: 'lastAck',
       title: 'Last ack',
+      isOptional: true,
       width: '92px',
       isNumber: true,
       compare: byText((row) => row.figures.ack_floor.last_active ?? ''),

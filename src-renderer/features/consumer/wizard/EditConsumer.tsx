@@ -46,10 +46,14 @@ export function EditConsumer({ stream, name }: EditConsumerProps) {
   const changes = refusalsOf(diffConsumerConfig(base, config));
   const change = { kind: 'filter', name, filters: filtersOf(config) } as const;
   const isRefiltered = draft.hasBegun && filtersOf(base).join(' ') !== change.filters.join(' ');
-  const { answer: losses } = useAnswer('consumer.losses', isRefiltered ? { stream, change } : undefined, {
+  // The consumer goes on while the user edits, so each step asks again.
+  const check = useAnswer('consumer.losses', isRefiltered ? { stream, change } : undefined, {
+    again: draft.step,
     quietMs: 350,
   });
-  const lost = isRefiltered ? losses : null;
+  const lost = isRefiltered ? check.answer : null;
+  const isChecking = isRefiltered && !check.isCurrent;
+  const isUnchanged = changedNames(consumerFields, base, config).size === 0;
   const canKeep = lost !== null && !lost.isAtOnce && compareVersions(checkContext.version ?? '0', '2.14.0') >= 0;
   const [keepsMessages, setKeepsMessages] = useState(true);
   const back = consumerPath(stream, name, 'config');
@@ -86,7 +90,7 @@ export function EditConsumer({ stream, name }: EditConsumerProps) {
       deadLetters={deadLetters.plan}
       submitLabel="Apply changes"
       isBusy={isBusy}
-      idle={changedNames(consumerFields, base, config).size === 0 ? 'You have not changed anything yet' : null}
+      idle={isUnchanged ? 'You have not changed anything yet' : isChecking ? 'Checking the new filter …' : null}
       onSubmit={() => void submit()}
       bar={
         <header className={styles.bar}>
@@ -114,8 +118,8 @@ export function EditConsumer({ stream, name }: EditConsumerProps) {
             problems={problems}
             error={error}
           />
-          {lost !== null && (
-            <InterestLossNote stream={stream} change={change} losses={lost}>
+          {isRefiltered && check.isCurrent && (
+            <InterestLossNote stream={stream} change={change} check={check}>
               {canKeep && (
                 <Checkbox isOn={keepsMessages} onChange={setKeepsMessages}>
                   Keep them, and deliver them to {name}. It then also delivers messages in flight again.

@@ -26,7 +26,7 @@ import {
 } from './read-letters.ts';
 import { noticesOf, republishFacts } from './republish-facts.ts';
 
-const POLL_MS = 2_000;
+const POLL_MS = 750;
 /**
  * Matches the headers that must be dropped when a message is republished. If they were kept, the server would refuse or
  * ignore the republished message, or delete newer messages.
