@@ -88,16 +88,18 @@ export function Shell() {
         <ConnectionBanner connection={connection} />
         {!isGone && <TargetNotice />}
         <div className={cx('fill-row', !isLive && styles.notLive)} inert={!isLive}>
-          <ErrorBoundary what={`The ${screen.title} screen`} resetKey={screen.path}>
-            <BarExtras value={FAULTS_SET}>
-              <MomentGate title={screen.title} parts={partsOf(path)}>
-                <WhenLoaded>
-                  {isGone ? <GoneTarget /> : Component ? <Component /> : <LabOnly title={screen.title} />}
-                  <FocusTitle main={main} path={path} opener={opener} />
-                </WhenLoaded>
-              </MomentGate>
-            </BarExtras>
-          </ErrorBoundary>
+          <div className="fill-row screen-area">
+            <ErrorBoundary what={`The ${screen.title} screen`} resetKey={screen.path}>
+              <BarExtras value={FAULTS_SET}>
+                <MomentGate title={screen.title} parts={partsOf(path)}>
+                  <WhenLoaded>
+                    {isGone ? <GoneTarget /> : Component ? <Component /> : <LabOnly title={screen.title} />}
+                    <FocusTitle main={main} path={path} opener={opener} />
+                  </WhenLoaded>
+                </MomentGate>
+              </BarExtras>
+            </ErrorBoundary>
+          </div>
           <ErrorBoundary what="The publish drawer">
             <PublishDock />
           </ErrorBoundary>

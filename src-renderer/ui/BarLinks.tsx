@@ -1,5 +1,6 @@
 import { useLayoutEffect, useState, type MouseEvent } from 'react';
 import styles from './BarLinks.module.css';
+import { cx } from './cx.ts';
 import { count } from './figures.ts';
 import { IconButton } from './IconButton.tsx';
 import { Menu } from './Menu.tsx';
@@ -35,10 +36,15 @@ export function BarLinks({ label, links, onGo }: BarLinksProps) {
   const [isCut, setCut] = useState(false);
   // Measure again only when the labels or the bar's width change, because reading a width forces a layout.
   const words = links.map((link) => `${link.label} ${link.count ?? ''}`).join();
-  useLayoutEffect(() => setCut((nav.current?.scrollWidth ?? 0) > (nav.current?.clientWidth ?? 0)), [nav, width, words]);
+  const current = links.findIndex((link) => link.isCurrent);
+  useLayoutEffect(() => {
+    const { scrollWidth = 0, clientWidth = 0, children } = nav.current ?? {};
+    setCut(scrollWidth > clientWidth);
+    if (scrollWidth > clientWidth) children?.[current]?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+  }, [nav, width, words, current]);
   return (
     <>
-      <nav ref={nav} aria-label={label} className={styles.links}>
+      <nav ref={nav} aria-label={label} className={cx(styles.links, isCut && styles.cut)}>
         {links.map((link) => (
           <a
             key={link.to}

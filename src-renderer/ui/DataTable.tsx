@@ -6,6 +6,7 @@ import styles from './DataTable.module.css';
 import { count } from './figures.ts';
 import { Icon } from './Icon.tsx';
 import { sortRows, type Sort, type SortColumn } from './sort-rows.ts';
+import { useSize } from './use-size.ts';
 
 /** One column of a table. */
 export interface Column<T> extends SortColumn<T> {
@@ -14,6 +15,8 @@ export interface Column<T> extends SortColumn<T> {
   width: string;
   /** Whether the column holds numbers. They are right-aligned and shown in the monospace font. */
   isNumber?: boolean;
+  /** Whether the column is left out if it does not fit, because the details of a row show its value too. */
+  isOptional?: boolean;
   cell: (row: T) => ReactNode;
 }
 
@@ -33,6 +36,8 @@ export function figureColumn<T>(
   };
   return { id, title, width, isNumber: true, cell, compare: (a, b) => (of(a) ?? -1) - (of(b) ?? -1) };
 }
+
+const ROW_PADDING = 16;
 
 interface DataTableProps<T> {
   label: string;
@@ -68,7 +73,7 @@ interface DataTableProps<T> {
  */
 export function DataTable<T>({
   label,
-  columns,
+  columns: allColumns,
   rows,
   keyOf,
   selected,
@@ -84,8 +89,9 @@ export function DataTable<T>({
   'data-point': point,
 }: DataTableProps<T>) {
   const body = useRef<HTMLDivElement>(null);
-  const head = useRef<HTMLDivElement>(null);
-  const sorted = sortRows(rows, columns, sort);
+  const [head, { width }] = useSize<HTMLDivElement>();
+  const columns = fittingColumns(allColumns, width - ROW_PADDING);
+  const sorted = sortRows(rows, allColumns, sort);
   const virtual = useVirtualizer({
     count: sorted.length,
     getScrollElement: () => body.current,
@@ -190,6 +196,13 @@ export function DataTable<T>({
       </div>
     </div>
   );
+}
+
+/** Leaves out optional columns, from the right, until the others fit into `room`. */
+function fittingColumns<T>(columns: readonly Column<T>[], room: number): readonly Column<T>[] {
+  const needed = columns.reduce((sum, { width }) => sum + Number(/(\d+)px/.exec(width)?.[1] ?? 0), 0);
+  const last = columns.findLastIndex(({ isOptional }) => isOptional);
+  return needed <= room || last < 0 ? columns : fittingColumns(columns.toSpliced(last, 1), room);
 }
 
 interface HeadCellProps<T> {

@@ -1,7 +1,7 @@
 import type { AccessState } from '#broker/cluster/access/model/access.ts';
 import { calloutSample, SAMPLE_FILE } from '#features/access/model/callout-sample.ts';
 import { calloutFacts, describeServed, formatRefusedClient } from '#features/access/model/callout.ts';
-import { useAnswer, useTopic } from '#renderer/host/index.ts';
+import { useFreshAnswer, useTopic } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { CopyValue } from '#renderer/ui/CopyValue.tsx';
@@ -17,7 +17,7 @@ const POLL_MS = 2_000;
  * refused.
  */
 export function CalloutStatus({ state }: { state: AccessState }) {
-  const { answer: help, error } = useAnswer('access.callout', null, { again: useNow(POLL_MS) });
+  const { answer: help, error } = useFreshAnswer('access.callout', null, useNow(POLL_MS));
   return (
     <>
       <section className={styles.block} aria-labelledby="callout-service">

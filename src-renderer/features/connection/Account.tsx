@@ -1,6 +1,6 @@
 import { formatLimits, setLimits } from '#broker/cluster/limits/model/limit-text.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
-import { useAnswer, useTopic } from '#renderer/host/index.ts';
+import { useFreshAnswer, useTopic } from '#renderer/host/index.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { bytes, count } from '#renderer/ui/figures.ts';
@@ -12,7 +12,9 @@ import { copyToLab } from './copy-to-lab.tsx';
 export function Account() {
   const target = useTopic('site.state', null);
   const isOpen = target?.kind === 'remote' && target.at === 'open';
-  const { answer, error } = useAnswer('site.account', isOpen ? null : undefined);
+  const streams = useTopic('stream.list', null) ?? [];
+  const version = streams.map((stream) => `${stream.bytes} ${stream.consumers}`).join();
+  const { answer, error } = useFreshAnswer('site.account', isOpen ? null : undefined, version);
   if (!isOpen) return null;
   const tiers = Object.entries(answer?.tiers ?? {});
   const used = (context: { used: number; most: number | null }, show: (value: number) => string) =>

@@ -113,8 +113,9 @@ export function verdictOf({ state, plan, result, load }: MemberOperation): {
   if (unchecked)
     return { kind: 'late', text: `${counted(unchecked, 'acked message was', 'acked messages were')} not checked` };
   const { members, absent = [] } = result.meta;
+  const emptied = plan.change.kind === 'evacuate' ? `The replicas have left ${plan.change.node}. ` : '';
   return {
     kind: absent.length > 0 ? 'late' : 'ok',
-    text: `The members are ${members.join(', ')}${formatAbsent(absent)}`,
+    text: `${emptied}The members are ${members.join(', ')}${formatAbsent(absent)}`,
   };
 }

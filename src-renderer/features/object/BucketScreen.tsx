@@ -104,6 +104,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
         <div ref={head} style={{ display: 'contents' }}>
           <ScreenBar
             title="Objects"
+            wraps
             actions={
               <>
                 <FilterInput

@@ -64,7 +64,10 @@ export function CopyObjectDialog({ bucket, entry, as, onClose }: CopyObjectDialo
             label="Bucket"
             mono
             value={to}
-            onChange={setTo}
+            onChange={(next) => {
+              setTo(next);
+              setThere(null);
+            }}
             options={buckets
               .filter((bucket) => !bucket.sealed)
               .map((bucket) => ({ id: bucket.config.bucket, label: bucket.config.bucket }))}

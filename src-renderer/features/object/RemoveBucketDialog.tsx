@@ -18,7 +18,7 @@ interface RemoveBucketDialogProps {
  */
 export function RemoveBucketDialog({ host, bucket, onClose }: RemoveBucketDialogProps) {
   const found = useTopic('object.buckets', null)?.find((item) => item.config.bucket === bucket);
-  const { losses, error } = useLosses(host, `OBJ_${bucket}`, { kind: 'remove' });
+  const { losses, error } = useLosses(`OBJ_${bucket}`, { kind: 'remove' });
   const run = async (confirm: string) => {
     const { snapshot, ...lost } = await host.call('object.removeBucket', { bucket, confirm });
     const title = `${bucket} deleted`;

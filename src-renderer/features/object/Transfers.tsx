@@ -16,7 +16,7 @@ import { lasting } from '#renderer/ui/times.ts';
 import { formatEnd, formatProgress, shareOf, transferTitle } from './format-transfer.ts';
 import { saveObject } from './object-menu.tsx';
 import styles from './Transfers.module.css';
-import { dropQueued, sendAgain, useUploadQueue, type QueuedFile } from './upload-queue.ts';
+import { canRetry, dropQueued, sendAgain, useUploadQueue, type QueuedFile } from './upload-queue.ts';
 
 interface TransfersProps {
   /** `null` shows the transfers of every bucket. */
@@ -82,7 +82,7 @@ export function Transfers({ bucket, onShow }: TransfersProps) {
             <span className={styles.figure}>{bytes(file.file.size)}</span>
             <span className={styles.end}>{file.error ? 'not started' : 'waiting'}</span>
             <span className={styles.buttons}>
-              {file.error && (
+              {canRetry(file) && (
                 <IconButton
                   icon="restart"
                   label={`Retry upload of ${file.name}`}
@@ -182,7 +182,7 @@ function TransferRow({ transfer, name, failedFile, onShow }: TransferRowProps) {
         {state === 'paused' && (
           <IconButton icon="play" label={`Resume ${title}`} size="sm" onPress={() => call('object.resume')} />
         )}
-        {state === 'failed' && (failedFile !== null || kind === 'download') && (
+        {state === 'failed' && (failedFile ? canRetry(failedFile) : kind === 'download') && (
           <IconButton icon="restart" label={`Retry ${title}`} size="sm" onPress={again} />
         )}
         {isOpen ? (

@@ -65,6 +65,11 @@ export function sendAgain(host: HostClient, id: number): void {
   void pump(host);
 }
 
+/** An upload that has failed because the object has changed would fail again. */
+export function canRetry({ error }: QueuedFile): boolean {
+  return error !== null && error.code !== 'object-changed';
+}
+
 /** Removes a waiting or failed upload. */
 export function dropQueued(id: number): void {
   useUploadQueue.setState(({ files }) => ({ files: files.filter((file) => file.id !== id) }));

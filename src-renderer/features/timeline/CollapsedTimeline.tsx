@@ -57,10 +57,10 @@ export function CollapsedTimeline() {
           <>
             <Icon name={iconOf(shown)} size={12} />
             <span className="mono">{clockMs(shown.at)}</span>
-            {shown.title}
+            <span className="ellipsis">{shown.title}</span>
           </>
         ) : (
-          'Faults, elections and publish gaps appear here once the cluster runs.'
+          <span className="ellipsis">Faults, elections and publish gaps appear here once the cluster runs.</span>
         )}
       </span>
     </section>

@@ -63,6 +63,8 @@ export const KvJob = z.object({
   id: z.string(),
   kind: z.enum(['import', 'copy', 'move', 'delete', 'purge', 'markers']),
   bucket,
+  /** The bucket that a copy or move reads. */
+  from: bucket.optional(),
   /** The title for display, such as "Import of 1,204 keys into fleet". */
   title: z.string(),
   at: z.enum(['running', 'cancelling', 'done', 'cancelled']),

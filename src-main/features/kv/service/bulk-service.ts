@@ -85,7 +85,13 @@ export class KvBulkService {
         const verb = plan.move ? 'Move' : 'Copy';
         const title = `${verb} of ${formatCountOf(items.length, 'key')} from ${plan.from} to ${plan.to}`;
         return {
-          job: this.jobs.start(items, { kind: plan.move ? 'move' : 'copy', bucket: plan.to, title, by: actor }),
+          job: this.jobs.start(items, {
+            kind: plan.move ? 'move' : 'copy',
+            bucket: plan.to,
+            from: plan.from,
+            title,
+            by: actor,
+          }),
         };
       },
       'kv.removeKeys': async ({ bucket, chosen, how }, { actor }) => {

@@ -22,7 +22,7 @@ export function DeleteBucketDialog({ bucket, host, onClose }: DeleteBucketDialog
   const dependants = (buckets ?? []).filter(
     ({ config }) => config.mirror === bucket || config.sources.some((source) => source.bucket === bucket),
   );
-  const { losses, error } = useLosses(host, `KV_${bucket}`, { kind: 'remove' });
+  const { losses, error } = useLosses(`KV_${bucket}`, { kind: 'remove' });
   const remove = async (confirm: string) => {
     const lost = await host.call('kv.removeBucket', { bucket, confirm });
     navigate('/kv');

@@ -21,7 +21,9 @@ export function JobList({ bucket }: { bucket: string | null }) {
   const jobs = useTopic('kv.jobs', null) ?? [];
   const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set());
   const keyOf = (job: KvJob) => `${job.id} ${job.endedAt ?? ''}`;
-  const shown = jobs.filter((job) => (bucket === null || job.bucket === bucket) && !hidden.has(keyOf(job)));
+  const shown = jobs.filter(
+    (job) => (bucket === null || [job.bucket, job.from].includes(bucket)) && !hidden.has(keyOf(job)),
+  );
   if (shown.length === 0) return null;
   return (
     <section className={styles.jobs} aria-label="Bulk writes">

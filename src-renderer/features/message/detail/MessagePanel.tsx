@@ -32,7 +32,8 @@ interface MessagePanelProps {
 /** The panel for the selected message. It shows the message's headers, payload and replicas, and its actions. */
 export function MessagePanel({ facts, seq, isBase, onCompare, onRemoved }: MessagePanelProps) {
   const { stream } = facts;
-  const isGone = useMissing(facts, [seq]).has(seq);
+  const { missing, error: checkError } = useMissing(facts, [seq]);
+  const isGone = missing.has(seq);
   // A message that leaves the stream stays readable here. One that comes, or comes back, is loaded.
   const [arrivals, setArrivals] = useState({ isGone, count: 0 });
   if (isGone !== arrivals.isGone) setArrivals({ isGone, count: arrivals.count + Number(!isGone) });
@@ -62,6 +63,13 @@ export function MessagePanel({ facts, seq, isBase, onCompare, onRemoved }: Messa
       {loaded.at === 'ready' && isGone && (
         <div className={styles.note}>
           <Note kind="late" title={`Message ${count(seq)} is no longer in ${stream}`} role="status" />
+        </div>
+      )}
+      {loaded.at === 'ready' && !isGone && checkError && (
+        <div className={styles.note}>
+          <Note kind="late" title={`Jetlab cannot check whether ${stream} still has this message`} role="status">
+            {checkError.message}
+          </Note>
         </div>
       )}
       {loaded.at === 'ready' && <Body stream={stream} message={loaded.message} />}

@@ -5,6 +5,7 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { useIsDocked } from '#renderer/ui/use-is-docked.ts';
+import { usePublish } from '../publish/publish-store.ts';
 import { useLive } from './live-store.ts';
 import { LiveEmpty } from './LiveEmpty.tsx';
 import { LiveFigures } from './LiveFigures.tsx';
@@ -23,9 +24,10 @@ export function LiveScreen() {
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
   const isDocked = useIsDocked();
   const [isAskedFor, setAskedFor] = useState(false);
-  // In a narrow window, the inspector would cover the payloads and the Pause button. So in such a window, show it only
-  // if the user asks for it or selects a message.
-  const showsInspector = isInspectorOpen && (isDocked || isAskedFor || selected !== null);
+  const isPublishing = usePublish((state) => state.isOpen);
+  // In a narrow window or beside the Publish drawer, the inspector takes the room of the payloads. So it then opens
+  // only if the user asks for it or selects a message.
+  const showsInspector = isInspectorOpen && ((isDocked && !isPublishing) || isAskedFor || selected !== null);
   const showInspector = () => {
     setAskedFor(true);
     useView.getState().showInspector(true);

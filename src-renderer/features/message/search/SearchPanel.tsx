@@ -40,7 +40,7 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
     id: last.id ?? '',
   });
   const found = state?.rows ?? [];
-  const missing = useMissing(facts, state?.at === 'running' ? [] : found.map(({ seq }) => seq));
+  const { missing, error: checkError } = useMissing(facts, state?.at === 'running' ? [] : found.map(({ seq }) => seq));
   const rows = found.filter(({ seq }) => !missing.has(seq));
   const change = (part: Partial<SearchForm>) => setForm({ ...form, ...part });
 
@@ -134,6 +134,13 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
       {state && (
         <>
           <SearchProgress state={state} gone={found.length - rows.length} lastSeq={facts.last_seq} />
+          {checkError && (
+            <div className={styles.note}>
+              <Note kind="late" title="Jetlab cannot check whether these messages still exist" role="status">
+                {checkError.message}
+              </Note>
+            </div>
+          )}
           <SearchResults state={{ ...state, rows }} selected={selected} onSelect={onSelect} onShow={onShow} />
         </>
       )}

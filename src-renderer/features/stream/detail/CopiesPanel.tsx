@@ -1,5 +1,5 @@
 import type { CopyState } from '#features/diagnosis/model/copy-state.ts';
-import { useAnswer } from '#renderer/host/index.ts';
+import { useFreshAnswer } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Chip, type ChipKind } from '#renderer/ui/Chip.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -18,7 +18,7 @@ const CHIPS: Record<CopyState['at'], { kind: ChipKind; words: string }> = {
 
 /** Shows how a stream compares with the origins that it mirrors or sources. */
 export function CopiesPanel({ stream, isMirror }: { stream: string; isMirror: boolean }) {
-  const { answer, error } = useAnswer('diagnosis.copies', { stream }, { again: useNow(EVERY_MS) });
+  const { answer, error } = useFreshAnswer('diagnosis.copies', { stream }, useNow(EVERY_MS));
   return (
     <Panel title={isMirror ? 'Mirror' : 'Sources'}>
       {error && <ErrorNote error={error} />}

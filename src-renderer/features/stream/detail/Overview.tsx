@@ -138,7 +138,9 @@ export function Overview({ stream: name }: { stream: string }) {
         </Panel>
       )}
       <SubjectCounts stream={stream} />
-      {detail?.config.allow_msg_schedules === true && <Schedules stream={name} />}
+      {detail?.config.allow_msg_schedules === true && (
+        <Schedules stream={name} version={`${stream.last_seq} ${stream.messages}`} />
+      )}
       <Transfers stream={name} />
     </div>
   );

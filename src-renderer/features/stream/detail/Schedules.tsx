@@ -1,6 +1,5 @@
-import { useState } from 'react';
 import { formatNext, type PendingSchedule } from '#features/message/model/pending-schedule.ts';
-import { useAnswer, useCall } from '#renderer/host/index.ts';
+import { useCall, useFreshAnswer } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -15,11 +14,13 @@ const LOSS_CLASSES = { critical: 'text-down', warning: 'text-late', info: 'text-
 
 const isLost = ({ loss }: PendingSchedule): boolean => loss?.severity === 'critical';
 
-/** Lists a stream's message schedules, each with the next time that it fires and a button to cancel it. */
-export function Schedules({ stream }: { stream: string }) {
-  const [cancelled, setCancelled] = useState(0);
+/**
+ * Lists a stream's message schedules, each with the next time that it fires and a button to cancel it. `version`
+ * changes with the stream's messages.
+ */
+export function Schedules({ stream, version }: { stream: string; version: string }) {
   const round = Math.floor(useNow(REFRESH_MS) / REFRESH_MS);
-  const { answer, error } = useAnswer('schedule.list', { stream }, { again: `${round} ${cancelled}` });
+  const { answer, error } = useFreshAnswer('schedule.list', { stream }, `${round} ${version}`);
   const cancel = useCall('schedule.cancel');
   const { confirm, dialog } = useConfirmation();
   const ask = async (subject: string) => {
@@ -27,7 +28,6 @@ export function Schedules({ stream }: { stream: string }) {
     if (!(await confirm({ title: `Cancel ${subject}`, word: subject, confirmLabel: 'Delete the schedule', children })))
       return;
     await cancel.call({ stream, subject });
-    setCancelled(cancelled + 1);
   };
   const { schedules = [], unread = 0 } = answer ?? {};
   // Put schedules that will not fire first, so that they are still shown when the list is truncated.

@@ -21,7 +21,7 @@ interface DeleteStreamDialogProps {
  */
 export function DeleteStreamDialog({ stream, host, onClose }: DeleteStreamDialogProps) {
   const found = useTopic('stream.list', null)?.find((item) => item.name === stream);
-  const { losses, error } = useLosses(host, stream, { kind: 'remove' });
+  const { losses, error } = useLosses(stream, { kind: 'remove' });
   const remove = async (confirm: string) => {
     const lost = await host.call('stream.remove', { name: stream, confirm });
     if (lost.snapshot !== null)

@@ -39,7 +39,7 @@ export function PurgeDialog({ stream, host, onClose }: PurgeDialogProps) {
   const purge = 'purge' in read ? read.purge : null;
   const world = useWorld();
   const command = purge && commandHere(world, purgeCommand(stream, purge));
-  const { losses, error } = useLosses(host, stream, purge === null ? null : { kind: 'purge', purge });
+  const { losses, error } = useLosses(stream, purge === null ? null : { kind: 'purge', purge });
   const errorOf = (field: 'subject' | 'before' | 'keep') =>
     'error' in read && read.field === field && draft[field] !== '' ? read.error : null;
   const run = async (confirm: string) => {

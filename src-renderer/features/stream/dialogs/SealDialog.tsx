@@ -14,7 +14,7 @@ interface SealDialogProps {
 
 /** The dialog that seals a stream. It explains what sealing does, and the user confirms by typing the stream's name. */
 export function SealDialog({ stream, host, onClose }: SealDialogProps) {
-  const { losses, error } = useLosses(host, stream, { kind: 'seal' });
+  const { losses, error } = useLosses(stream, { kind: 'seal' });
   return (
     <ConfirmDialog
       title={`Seal ${stream}`}

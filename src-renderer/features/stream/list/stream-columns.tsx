@@ -80,6 +80,7 @@ export function streamColumns(groups: readonly RaftGroup[] | undefined): Column<
     {
       id: 'replicas',
       title: 'Replicas',
+      isOptional: true,
       width: '106px',
       compare: byNumber((stream) => stream.num_replicas),
       cell: (stream) =>
@@ -88,6 +89,7 @@ export function streamColumns(groups: readonly RaftGroup[] | undefined): Column<
     {
       id: 'retention',
       title: 'Retention',
+      isOptional: true,
       width: '86px',
       compare: byText((stream) => stream.retention),
       cell: (stream) => formatRetention(stream.retention),
@@ -95,6 +97,7 @@ export function streamColumns(groups: readonly RaftGroup[] | undefined): Column<
     {
       id: 'storage',
       title: 'Storage',
+      isOptional: true,
       width: '66px',
       compare: byText((stream) => stream.storage),
       cell: (stream) => formatStorage(stream.storage),
@@ -102,6 +105,7 @@ export function streamColumns(groups: readonly RaftGroup[] | undefined): Column<
     {
       id: 'max_age',
       title: 'Max age',
+      isOptional: true,
       width: '70px',
       compare: byNumber((stream) => (stream.max_age === 0 ? Number.POSITIVE_INFINITY : stream.max_age)),
       cell: (stream) => formatAge(stream.max_age),

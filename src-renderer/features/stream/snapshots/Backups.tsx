@@ -1,6 +1,7 @@
 import { useAnswer, useHost, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';
+import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';
 import { Panel } from '#renderer/ui/Panel.tsx';
 import { TableHead } from '#renderer/ui/TableHead.tsx';
@@ -15,14 +16,14 @@ export function Backups() {
   const transfers = useTopic('stream.transfers', null);
   const ended = transfers?.filter((transfer) => transfer.state.at !== 'running').length ?? 0;
   // Read the list again after each finished transfer, which may have added a backup.
-  const { answer, error } = useAnswer('stream.backups', null, { again: ended });
-  const backups = error ? [] : answer;
+  const { answer: backups, error } = useAnswer('stream.backups', null, { again: ended });
   const restore = (folder: string, stream: string) =>
     openDialog((close) => <RestoreDialog folder={folder} stream={stream} host={host} onClose={close} />);
   return (
     <>
       <Transfers />
       <Panel title="Backups">
+        {error && <ErrorNote error={error} />}
         {backups?.length === 0 && (
           <p className="text-2 fs-12">
             You have no backups yet. To make one, open a stream, then its menu, and choose “Back up”. Backups have the

@@ -52,7 +52,7 @@ export class BulkJob {
   readonly #total: number;
   readonly #fates: Fate[];
   readonly #failures: Map<number, KvJob['failures'][number]>;
-  readonly #about: Pick<KvJob, 'kind' | 'bucket' | 'title'>;
+  readonly #about: Pick<KvJob, 'kind' | 'bucket' | 'from' | 'title'>;
   readonly #changed: () => void;
   readonly #onEnd: ((job: BulkJob) => void) | undefined;
   readonly #cancel = new AbortController();
@@ -73,7 +73,7 @@ export class BulkJob {
   /** @param options.onEnd called before the job is reported as ended, also after each retry */
   constructor(
     items: BulkItems,
-    about: Pick<KvJob, 'kind' | 'bucket' | 'title'>,
+    about: Pick<KvJob, 'kind' | 'bucket' | 'from' | 'title'>,
     options: {
       changed: () => void;
       onEnd?: ((job: BulkJob) => void) | undefined;

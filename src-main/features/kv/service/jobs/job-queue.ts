@@ -31,7 +31,7 @@ export class JobQueue {
    */
   start(
     items: BulkItems,
-    { by, ...about }: Pick<KvJob, 'kind' | 'bucket' | 'title'> & { by: Actor },
+    { by, ...about }: Pick<KvJob, 'kind' | 'bucket' | 'from' | 'title'> & { by: Actor },
     onEnd?: (job: BulkJob) => void,
   ): string {
     const options = { changed: () => this.#notify(job), onEnd, timeoutMs: this.#timeoutMs };

@@ -122,7 +122,7 @@ export async function planCase(services: CoreServices, wish: CaseWish): Promise<
   const isExact = withData && mask === null;
   const loss = isExact ? (await lab.memory.plan('all')).loss : null;
   const messages = sum(streams.map(({ state }) => state.messages));
-  const held = `${formatCountOf(streams.length, 'stream')} with ${formatCountOf(messages, 'message')}`;
+  const held = `${formatCountOf(streams.length, 'stream')} with ${isExact ? '' : 'up to '}${formatCountOf(messages, 'message')}`;
   if (isExact) {
     const stores = new LabStores(lab, workspace.files);
     parts.push({ what: `a saved state of the lab: ${held}`, bytes: (await stores.measure(stores.persistence)).bytes });

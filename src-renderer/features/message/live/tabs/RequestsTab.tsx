@@ -1,5 +1,5 @@
 import type { LiveExchange, LiveStatus } from '#features/message/model/live.ts';
-import { useAnswer } from '#renderer/host/index.ts';
+import { useFreshAnswer } from '#renderer/host/index.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { count } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
@@ -17,9 +17,11 @@ interface RequestsTabProps {
 export function RequestsTab({ status, onWatchReplies }: RequestsTabProps) {
   const { isWatched, asked, answered, waiting, silent } = status.exchanges;
   // The call fails once the live tail has ended. Ignore that error, because the message list already reports the end.
-  const { answer: exchanges } = useAnswer('live.exchanges', isWatched ? { id: status.id, count: 100 } : undefined, {
-    again: `${asked} ${answered} ${silent}`,
-  });
+  const { answer: exchanges } = useFreshAnswer(
+    'live.exchanges',
+    isWatched ? { id: status.id, count: 100 } : undefined,
+    `${asked} ${answered} ${silent}`,
+  );
   return (
     <Section>
       <Switch isOn={isWatched} onChange={onWatchReplies}>
