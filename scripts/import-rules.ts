@@ -94,7 +94,8 @@ export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
       'npm:**',
       'broker/testing/**',
       'scripts/**',
-      'src-main/platform/workspace/{paths,run-file}.ts',
+      'src-main/core/version.ts',
+      'src-main/platform/{control/connect-control,protocol/when-topic,workspace/paths,workspace/run-file}.ts',
     ],
   },
 ];

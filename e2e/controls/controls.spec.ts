@@ -1,7 +1,6 @@
-import { connect } from '@nats-io/transport-node';
 import { inRotation } from '#broker/testing/in-rotation.ts';
 import { expect, test } from '../fixtures.ts';
-import { fill } from './filled-lab.ts';
+import { filledLab } from './filled-lab.ts';
 import { Presser } from './presser.ts';
 
 const tabs = (path: string, ...names: string[]) => names.map((name) => `${path}/${name}`);
@@ -19,19 +18,14 @@ const GROUPS = {
   'Learn, Connect and Settings': ['/lab/*', '/connections/*', '/settings'],
 };
 
-test.use({ viewport: { width: 1_280, height: 720 } });
+test.use({ viewport: { width: 1_280, height: 720 }, opensListeners: true });
 
 const CASES = [null, 'n3'].flatMap((down) => Object.entries(GROUPS).map(([name, paths]) => ({ name, paths, down })));
 
 for (const { name, paths, down } of inRotation(CASES, 1)) {
   test(`every control of ${name} works${down ? ' with a node down' : ''}`, async ({ app, lab }) => {
     await app.ready();
-    await using client = await connect({
-      servers: `127.0.0.1:${lab.firstPort}`,
-      name: 'shop',
-      maxReconnectAttempts: -1,
-    });
-    await fill(client);
+    await using filled = await filledLab(lab, down);
     if (name === 'Designer') {
       await app.open('Designer');
       await app.page.getByRole('button', { name: 'New design' }).first().click();
@@ -39,19 +33,7 @@ for (const { name, paths, down } of inRotation(CASES, 1)) {
       await app.page.getByRole('button', { name: 'Create design' }).click();
       await expect(app.page).toHaveURL(/designer\/orders/);
     }
-    const restore = async () => {
-      if (down === null) await lab.jetlab('fault', 'clear', '--all');
-      const { nodes } = JSON.parse(
-        await lab.jetlab('status', '--json').catch((error: { stdout: string }) => error.stdout),
-      ) as { nodes: { name: string; state: { at: string } }[] };
-      for (const { name: node, state } of nodes) {
-        if (node === down && state.at === 'ready') await lab.jetlab('kill', node);
-        if (node !== down && state.at !== 'ready') await lab.jetlab('start', node).catch(String);
-      }
-      await expect(() => fill(client)).toPass();
-    };
-    await restore();
-    const presser = new Presser(app.page, restore);
+    const presser = new Presser(app.page, filled.restore);
 
     for (const path of paths) await presser.pressAllOn(path);
 

@@ -1,4 +1,5 @@
 import { test, type Locator, type Page } from '@playwright/test';
+import { hold } from '../pages/hold.ts';
 import { hiddenText } from './hidden-text.ts';
 
 const CONTROLS = 'button, [role=tab], [role^=menuitem], label:has(input[type=radio], input[type=checkbox])';
@@ -7,7 +8,11 @@ const RAW =
   /got input that is not valid|There is no command|failed unexpectedly|\bundefined\b|\bNaN\b|\[object |Invalid Date/;
 /** These change the window or the lab for all later presses, and have specs of their own. */
 const SKIPPED = /^(Install the command|Projector mode|Present |Stop all|Start lesson|Remove design|Rename design)/;
-const PRESS_MS = 3_000;
+/** These open ports beyond those of the test. */
+const FOREIGN_PORTS = /^(Network|Fixed)$/;
+const PRESS_MS = 5_000;
+/** How long a screen may load its code on a busy machine. */
+const LOAD_MS = 30_000;
 
 /** Presses each control of a screen once, and each one of the menus, dialogs and toasts that they open. */
 export class Presser {
@@ -18,9 +23,6 @@ export class Presser {
   readonly #restore: () => Promise<void>;
   readonly #seen = new Set<string>();
   #where = '';
-  #hasWritten = false;
-  /** The text of the top bar after the last restore. */
-  #top = '';
 
   /** @param restore brings the lab back into the state in which the screens are tried */
   constructor(page: Page, restore: () => Promise<void>) {
@@ -51,7 +53,7 @@ export class Presser {
     for (const name of await this.#namesIn(this.#layer(way))) {
       // Rows and nodes have the same controls, which differ only in a number.
       const kind = [...way.slice(-1), name].join(' > ').replaceAll(/\d+/g, '0');
-      if (this.#seen.has(kind) || SKIPPED.test(name)) continue;
+      if (this.#seen.has(kind) || SKIPPED.test(name) || FOREIGN_PORTS.test(name)) continue;
       this.#seen.add(kind);
       await this.#open(path);
       if (!(await this.#follow([...way, name]))) continue;
@@ -65,7 +67,6 @@ export class Presser {
         .getByRole('region', { name: 'Notifications' })
         .getByRole('button')
         .elementHandles()) {
-        this.#hasWritten = true;
         await action.evaluate((button: HTMLElement) => button.click());
         await this.#inspect();
       }
@@ -96,19 +97,27 @@ export class Presser {
       const layer = this.#layer(way.slice(0, depth));
       const at = name === '?' ? -1 : (await this.#namesIn(layer)).indexOf(name);
       if (at < 0) return false;
-      const control = layer.locator(CONTROLS).nth(at);
-      // A row shows its buttons only under the pointer.
-      await control.hover({ force: true, timeout: PRESS_MS }).catch(() => undefined);
-      if (
-        !(await control.click({ timeout: PRESS_MS }).then(
-          () => true,
-          () => false,
-        ))
-      )
-        return false;
+      if (!(await this.#press(layer.locator(CONTROLS).nth(at), name))) return false;
       await this.#settled();
     }
     return true;
+  }
+
+  /** Returns `false` if the control has gone or was disabled meanwhile. One that stays out of reach is a fault. */
+  async #press(locator: Locator, name: string): Promise<boolean> {
+    const [control] = await locator.elementHandles();
+    if (control === undefined) return false;
+    try {
+      // A row shows its buttons only under the pointer.
+      await control.hover({ force: true, timeout: PRESS_MS });
+      if ((await control.getAttribute('data-state')) === 'rest') await hold(this.#page, locator);
+      else await control.click({ timeout: PRESS_MS });
+      return true;
+    } catch (error) {
+      if (/intercepts pointer events|outside of the viewport/.test(String(error)) && (await control.isVisible()))
+        this.#note(`“${name}” cannot be pressed`);
+      return false;
+    }
   }
 
   async #open(path: string): Promise<void> {
@@ -121,10 +130,7 @@ export class Presser {
       await page.keyboard.press('Escape');
       await this.#settled();
     }
-    const top = await page.getByRole('banner').first().innerText();
-    if (this.#hasWritten || top !== this.#top) await this.#restore();
-    this.#hasWritten = false;
-    this.#top = await page.getByRole('banner').first().innerText();
+    await this.#restore();
     this.#where = path;
     await page.evaluate((to) => {
       history.pushState(null, '', to);
@@ -150,15 +156,18 @@ export class Presser {
 
   async #inspect(): Promise<void> {
     const known = this.faults.size;
+    await this.#page
+      .waitForFunction(() => document.querySelector('main')?.innerText.trim(), null, { timeout: LOAD_MS })
+      .catch(() => this.#note('The screen is empty'));
     const text = await this.#page.locator('body').innerText();
     const raw = text.split('\n').find((line) => RAW.test(line));
     if (raw !== undefined) this.#note(raw);
-    if ((await this.#page.getByRole('main').innerText()).trim() === '') this.#note('The screen is empty');
     const hidden = await hiddenText(this.#page);
-    if (hidden.length === 0) return;
-    // What is gone a moment later was only being laid out.
-    await this.#settled();
-    for (const fault of await hiddenText(this.#page)) if (hidden.includes(fault)) this.#note(fault);
+    if (hidden.length > 0) {
+      // What is gone a moment later was only being laid out.
+      await this.#settled();
+      for (const fault of await hiddenText(this.#page)) if (hidden.includes(fault)) this.#note(fault);
+    }
     if (this.faults.size > known) await this.#page.screenshot({ path: test.info().outputPath(`${known}.png`) });
   }
 

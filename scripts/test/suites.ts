@@ -38,7 +38,11 @@ export const SUITES = {
     runner: 'playwright',
     projects: ['sequences'],
   },
-  controls: { tests: 'every control of every screen is pressed', runner: 'playwright', projects: ['controls'] },
+  controls: {
+    tests: 'every control of every screen is pressed; takes 20 minutes',
+    runner: 'playwright',
+    projects: ['controls'],
+  },
   desktop: {
     tests: 'windows, menus, dialogs and tray, in Electron on Linux',
     runner: 'playwright',
@@ -68,10 +72,13 @@ export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'sequences', 'e
 /** What `npm run test:all` runs. */
 export const ALL: readonly SuiteName[] = Object.keys(SUITES)
   .filter(isSuiteName)
-  .filter((name) => !['window-sequences', 'controls', 'deb', 'installers', 'pictures'].includes(name));
+  .filter((name) => !['controls', 'deb', 'installers', 'pictures'].includes(name));
 
 /** The suites that CI runs whole after `npm test`. */
-export const IN_CI: readonly SuiteName[] = ['desktop', 'deb'];
+export const IN_CI: readonly SuiteName[] = ['window-sequences', 'desktop', 'deb'];
 
 /** The suites of which CI runs a part. */
-export const SLOW: readonly SuiteName[] = ALL.filter((name) => ![...EVERYDAY, ...IN_CI].includes(name));
+export const SLOW: readonly SuiteName[] = [
+  ...ALL.filter((name) => ![...EVERYDAY, ...IN_CI].includes(name)),
+  'controls',
+];

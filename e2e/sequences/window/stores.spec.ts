@@ -179,8 +179,8 @@ testSequences<World>(
       const { streams } = await jetstreamManager(desk.client);
       for await (const name of streams.names()) await streams.delete(name);
       let count = 0;
-      // JSON has colours in the editor.
-      const fresh = () => `"text${++count}${'x'.repeat(1 + (count % 7))}"`;
+      // JSON has colours in the editor. Each text has another size, by which the check sees that a row is the new one.
+      const fresh = () => `"text${++count}${'x'.repeat(count)}"`;
       const world = { ...desk, kv: await createKv(desk), objects: await createObjects(desk), fresh };
       await Promise.all([putKey(world, dice), putObject(world, dice)]);
       await desk.go(dice.pick(['/kv/settings', '/objects/files']));
