@@ -19,8 +19,10 @@ const API_WITH_SUBJECT = /^(\$JS\.API\.(?:CONSUMER\.CREATE\.[^.]+\.[^.]+|DIRECT\
 /**
  * Rewrites every field that holds a subject in the streams, consumers, mappings, roles and accounts, including the
  * overrides for environments. All renames use this function, so that no rename misses a field.
+ *
+ * @param rewriteAllowed rewrites what a role is allowed
  */
-export function rewriteSubjectFields(design: Design, rewrite: Rewrite): EditStep[] {
+export function rewriteSubjectFields(design: Design, rewrite: Rewrite, rewriteAllowed = rewrite): EditStep[] {
   const single: Update = (pattern) => {
     const [only, other] = isSubject(pattern) ? rewrite(pattern) : [];
     return only === undefined || other !== undefined ? pattern : only;
@@ -53,9 +55,11 @@ export function rewriteSubjectFields(design: Design, rewrite: Rewrite): EditStep
     const { filter_subject: _single, ...rest } = next;
     return { ...rest, filter_subjects: filters };
   };
-  const entries: Update = (all) =>
-    Array.isArray(all) ? [...new Set(all.flatMap((entry) => rewritePermission(String(entry), rewrite)))] : all;
-  const permissions = fields({ allow: entries, deny: entries });
+  const entries =
+    (by: Rewrite): Update =>
+    (all) =>
+      Array.isArray(all) ? [...new Set(all.flatMap((entry) => rewritePermission(String(entry), by)))] : all;
+  const permissions = fields({ allow: entries(rewriteAllowed), deny: entries(rewrite) });
   const shared = fields({ subject: single });
   const account = fields({
     exports: each(fields({ stream: single, service: single })),

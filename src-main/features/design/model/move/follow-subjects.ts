@@ -32,7 +32,7 @@ export function renameSubjects(design: Design, renames: Renames, title: string):
   const steps: EditStep[] = [
     ...replaceItems('subjects', renamedSubjects(design, renames)),
     ...replaceItems('placeholders', renamedPlaceholders(design, renames)),
-    ...rewriteSubjectFields(design, follow),
+    ...rewriteSubjectFields(design, follow('same form'), follow('no wider')),
     ...followSubjects(
       design,
       new Map([...renames].map(([name, after]) => [name, [after.map(({ text }) => text).join('.')]])),
@@ -48,8 +48,9 @@ export function renameSubjects(design: Design, renames: Renames, title: string):
 /**
  * Returns what rewrites a pattern, so that it matches the renamed subjects under their new names. It keeps its form,
  * unless it would then match further subjects. If it also matches subjects that are not renamed, it stays beside that.
+ * With `no wider`, it then gains only the renamed subjects, and not a second branch.
  */
-function follower(design: Design, renames: Renames): Rewrite {
+function follower(design: Design, renames: Renames): (how: 'same form' | 'no wider') => Rewrite {
   const placeholders = placeholdersByName(design.placeholders);
   const [before, after] = [new PatternIndex<string>(), new PatternIndex<string>()];
   const newName = (subject: string): string => nameOf(renames.get(subject)) ?? subject;
@@ -68,7 +69,7 @@ function follower(design: Design, renames: Renames): Rewrite {
       return placeholder === undefined || word === '*' || word === '>' || placeholderAccepts(placeholder, word);
     });
   };
-  return (pattern) => {
+  return (how) => (pattern) => {
     const [tokens, plain] = [pattern.split('.'), plainOf(pattern)];
     const met = new Set([...before.colliding(plain)].filter((subject) => meets(plain, subject)));
     const stays = met.size === 0 || [...met].some((subject) => !renames.has(subject));
@@ -88,11 +89,8 @@ function follower(design: Design, renames: Renames): Rewrite {
       const rename = { before: subject.split('.'), after: next };
       const [wide, exact] = [inSameForm(tokens, rename), exactly(tokens, rename)];
       if (stays && isSubset(plainOf(exact), plain)) continue;
-      found.add(
-        (/^[*>]/.test(pattern) || !/^[*>]/.test(wide)) && isSubset(plainOf(exact), plainOf(wide)) && fits(wide)
-          ? wide
-          : exact,
-      );
+      const mayBeWide = !(stays && how === 'no wider') && (/^[*>]/.test(pattern) || !/^[*>]/.test(wide));
+      found.add(mayBeWide && isSubset(plainOf(exact), plainOf(wide)) && fits(wide) ? wide : exact);
     }
     return [...found];
   };

@@ -1,4 +1,5 @@
 import { useId, useState } from 'react';
+import { subjectMatches } from '#basics/subject/subject.ts';
 import type { PublishDraft, PublishProblem } from '#features/message/model/publish-draft.ts';
 import { OWN_READER } from '#features/stream/model/consumer.ts';
 import { useTopic } from '#renderer/host/index.ts';
@@ -32,13 +33,16 @@ const HOW = [
  */
 export function SubjectField({ draft, problems, onChange, isAckWanted = false }: SubjectFieldProps) {
   const streams = useTopic('stream.list', null) ?? [];
-  const groups = useTopic('raft.groups', null) ?? [];
   const listId = useId();
   const completions = useSubjectCompletions(draft.subject.trim(), streams);
   const taking = streamsTaking(draft.subject.trim(), streams);
-  const consumers = groups.flatMap(({ stream, consumer }) =>
-    consumer !== null && !consumer.startsWith(OWN_READER) && taking.includes(stream ?? '') ? [consumer] : [],
-  );
+  const [stream] = taking;
+  const consumers = (useTopic(stream === undefined ? null : 'consumer.list', { stream: stream ?? '' }) ?? [])
+    .filter(({ name, untold }) => !untold && !name.startsWith(OWN_READER))
+    .filter(
+      ({ filters }) => filters.length === 0 || filters.some((filter) => subjectMatches(draft.subject.trim(), filter)),
+    )
+    .map(({ name }) => name);
   // The user is still typing: a subject that ends in a dot is not an error yet.
   const isBegun = /[^.]\.$/.test(draft.subject);
   const isSubjectWrong = isWrong(problems, 'subject') && !isBegun;
