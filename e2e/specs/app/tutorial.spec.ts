@@ -133,10 +133,14 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
 
   await app.open(next('Live'));
   await page.getByRole('link', { name: next('Traces') }).click();
-  await page
-    .getByRole('row', { name: new RegExp(`checkout.*for a leader of ORDERS after you killed ${leader}`) })
-    .first()
-    .click();
+  const waited = page.getByRole('row', {
+    name: new RegExp(`checkout.*for a leader of ORDERS after you killed ${leader}`),
+  });
+  // The publishes that failed before the stream existed come first, and there are more of them on a slow machine.
+  await expect(async () => {
+    if ((await waited.count()) === 0) await page.getByRole('rowgroup').evaluate((rows) => rows.scrollBy(0, 400));
+    await waited.first().click({ timeout: 1_000 });
+  }).toPass();
   await expect(page.getByRole('region', { name: 'Summary' })).toContainText('Reached billing');
   const spans = page.getByRole('treegrid', { name: 'Spans' });
   await expect(spans).toContainText(new RegExp(`${leader} killed by you.*ORDERS had no leader.*billing delivery`));

@@ -19,9 +19,15 @@ test('a consumer is not changed before the window has said what that deletes', a
     await dialog.getByText('Sequence', { exact: true }).click();
     await dialog.getByRole('textbox', { name: 'Sequence' }).fill('5');
     await expect(dialog).toContainText('would skip messages that have not come yet');
-    await dialog.getByRole('textbox', { name: 'Sequence' }).fill('4');
-    await expect(dialog.getByRole('button', { name: 'Reset worker' })).toBeEnabled();
-    expect(await dialog.innerText()).toContain('JOBS would delete 1 message on jobs.a');
+    await dialog.getByRole('textbox', { name: 'Sequence' }).selectText();
+    // Types and presses in one task, so that no check can come between.
+    await dialog.getByRole('button', { name: 'Reset worker' }).evaluate(async (button: HTMLElement) => {
+      document.execCommand('insertText', false, '4');
+      await Promise.resolve();
+      button.click();
+    });
+    await expect(dialog).toContainText('JOBS would delete 1 message on jobs.a');
+    expect((await streams.info('JOBS')).state.messages).toBe(2);
     await page.keyboard.press('Escape');
   });
 

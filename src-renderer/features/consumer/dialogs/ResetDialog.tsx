@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import type { InputOf } from '#features/contracts.ts';
-import { useAnswer, useTopic, useWork } from '#renderer/host/index.ts';
+import { useAnswer, useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -30,6 +30,7 @@ const positions = [
 
 /** The dialog for resetting a consumer. It asks at which position in the stream the consumer should continue. */
 export function ResetDialog({ stream, consumer, onReset, onClose }: ResetDialogProps) {
+  const host = useHost();
   const [at, setAt] = useState<To['at']>('first');
   const [sequence, setSequence] = useState('');
   const [time, setTime] = useState('');
@@ -41,6 +42,8 @@ export function ResetDialog({ stream, consumer, onReset, onClose }: ResetDialogP
   const check = useAnswer('consumer.losses', asked, { quietMs: 250 });
   const reset = (to: To) =>
     run(async () => {
+      // The user can be faster than the check, and must see a loss before the reset.
+      if (asked && !check.isCurrent && (await host.call('consumer.losses', asked)) !== null) return;
       const done = await onReset(to);
       toast({
         tone: 'plain',
@@ -60,7 +63,7 @@ export function ResetDialog({ stream, consumer, onReset, onClose }: ResetDialogP
           size="lg"
           variant="primary"
           busy={isBusy}
-          isDisabled={'error' in read || !check.isCurrent}
+          isDisabled={'error' in read}
           onPress={() => void ('to' in read && reset(read.to))}
         >
           Reset {consumer}
