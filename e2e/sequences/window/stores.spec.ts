@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { Kvm, type KV } from '@nats-io/kv';
 import { Objm, type ObjectStore } from '@nats-io/obj';
@@ -7,6 +8,7 @@ import type { Dice } from '../sequence.ts';
 import type { Shown } from './shown.ts';
 import { testSequences, type Desk } from './window-sequences.ts';
 
+const READ_MS = 3_000;
 const KEYS = ['alpha', 'beta', 'gamma'];
 const NAMES = ['a.txt', 'b.txt', 'c.txt'];
 
@@ -22,10 +24,14 @@ async function keysOf({ kv }: World): Promise<Map<string, string>> {
   return new Map(entries.flatMap((entry) => (entry?.operation === 'PUT' ? [[entry.key, entry.string()]] : [])));
 }
 
+/** The official client waits for ever if the object is replaced between its reads of the name and of the chunks. */
+async function blobOf(objects: ObjectStore, name: string): Promise<Uint8Array | null> {
+  const blob = await Promise.race([objects.getBlob(name).catch(() => null), delay(READ_MS, undefined, { ref: false })]);
+  return blob === undefined ? blobOf(objects, name) : blob;
+}
+
 async function objectsOf({ objects }: World): Promise<Map<string, string>> {
-  const blobs = await Promise.all(
-    NAMES.map(async (name) => [name, await objects.getBlob(name).catch(() => null)] as const),
-  );
+  const blobs = await Promise.all(NAMES.map(async (name) => [name, await blobOf(objects, name)] as const));
   return new Map(blobs.flatMap(([name, blob]) => (blob ? [[name, Buffer.from(blob).toString()]] : [])));
 }
 
