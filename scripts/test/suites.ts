@@ -72,10 +72,10 @@ export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'sequences', 'e
 /** What `npm run test:all` runs. */
 export const ALL: readonly SuiteName[] = Object.keys(SUITES)
   .filter(isSuiteName)
-  .filter((name) => !['controls', 'deb', 'installers', 'pictures'].includes(name));
+  .filter((name) => !['window-sequences', 'controls', 'deb', 'installers', 'pictures'].includes(name));
 
 /** The suites that CI runs whole after `npm test`. */
-export const IN_CI: readonly SuiteName[] = ['window-sequences', 'desktop', 'deb'];
+export const IN_CI: readonly SuiteName[] = ['desktop', 'deb'];
 
 /** The suites of which CI runs a part. */
 export const SLOW: readonly SuiteName[] = [

@@ -99,6 +99,8 @@ const actions: Record<string, (world: World, dice: Dice) => unknown> = {
     const key = await selectKey(world, dice);
     const how = dice.pick(['delete', 'delete and undo', 'purge']);
     dice.tell(`  ${how}`);
+    // The buttons move down when the history arrives.
+    await expect(kv.history).toContainText(new RegExp(`Put\\s*${(await world.kv.get(key))?.revision}.*current`));
     if (how === 'purge') await hold(page, kv.history.getByRole('button', { name: 'Purge' }));
     else await kv.history.getByRole('button', { name: 'Delete' }).click();
     await expect.poll(async () => (await keysOf(world)).has(key)).toBe(false);
