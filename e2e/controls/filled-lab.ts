@@ -42,7 +42,7 @@ export async function filledLab(lab: Lab, down: string | null) {
   };
 }
 
-export async function fill(client: NatsConnection): Promise<void> {
+async function fill(client: NatsConnection): Promise<void> {
   const manager = await jetstreamManager(client);
   const names = await manager.streams.names().next();
   if (!names.includes('ORDERS')) {

@@ -57,9 +57,12 @@ async function withSkipped(step: ApplyStep, account: AccountSession): Promise<Ap
   if (of === null || request.do !== 'put-consumer' || undo.do !== 'put-consumer') return step;
   const { name } = of.change;
   const filters = { now: filtersOf(undo.config), next: filtersOf(request.config) };
-  const skipped = await skippedFilters(account, { stream: of.stream, name }, filters).catch(() => []);
-  if (skipped.length === 0) return step;
-  const skips = `${name} does not get waiting messages on ${formatFew(skipped)} that its new filter does not match`;
+  const skipped = await skippedFilters(account, { stream: of.stream, name }, filters).catch(() => null);
+  if (skipped?.length === 0) return step;
+  const skips =
+    skipped === null
+      ? `Jetlab could not check whether ${name} skips waiting messages with its new filter`
+      : `${name} does not get waiting messages on ${formatFew(skipped)} that its new filter does not match`;
   return { ...step, loses: [...step.loses, skips], skips };
 }
 
