@@ -58,6 +58,22 @@ test('returns the values of every recorded moment, during the recording and afte
   await expect(session.at(ended.to + 1)).rejects.toMatchObject({ code: 'moment-not-recorded' });
 });
 
+test('a list that is open over a restart of the lab gets the new recording with its first frame', async () => {
+  using folder = tempFolder();
+  await using session = new TestRecording(folder.path);
+  let states: string[] = [];
+  const stop = session.host.watch('recording.list', null, (list) => (states = list.map(({ state }) => state)));
+  session.lab('ready');
+  session.lab('off');
+  await until('the first recording has ended', () => states.join() === 'ended');
+
+  session.lab('ready');
+  await session.written('load.status', { at: 'idle' });
+
+  expect(session.list.map(({ state }) => state)).toEqual(['recording', 'ended']);
+  stop();
+});
+
 test('a change is recorded at its own time, although the host is too busy to write it then', async () => {
   using folder = tempFolder();
   await using session = new TestRecording(folder.path);

@@ -37,7 +37,10 @@ export class SessionRecorder {
   #packing: ChunkLine[] = [];
   trouble: string | null = null;
 
-  /** @param options.onChunk called when a chunk was closed, and when a failed write has ended the recording */
+  /**
+   * @param options.onChunk called when the first chunk was opened, when a chunk was closed, and when a failed write has
+   * ended the recording
+   */
   constructor(options: { folder: RecordingFolder; bounds: RecordingBounds; onChunk(): void }) {
     this.folder = options.folder;
     this.#bounds = options.bounds;
@@ -139,6 +142,7 @@ export class SessionRecorder {
       if (frame === null) return;
       if (isFull) this.#closeChunk(t);
       this.#append(frame);
+      if (open === null) this.#onChunk();
     });
   }
 
