@@ -78,7 +78,7 @@ export class Applier {
   async stepsTo(targets: readonly PhaseGoal[], live: LiveAssets): Promise<ApplyStep[]> {
     const steps: ApplyStep[] = [];
     for (const { design, remove } of targets) {
-      const planned = await withConsumerLosses(planApply(design, live, remove), this.#options.target.run.account);
+      const planned = await withConsumerLosses(planApply(design, live, remove), live, this.#options.target.run.account);
       steps.push(...(await withIrreversible(planned, live, this.#options.keeper)));
     }
     return steps.map((step) => (isRelay(step.name) ? relayStep(step) : step));

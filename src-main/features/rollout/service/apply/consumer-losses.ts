@@ -3,6 +3,7 @@ import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
 import { filtersOf } from '#features/config/model/consumer/defaults.ts';
 import { describeLosses, reasonOfLoss, type InterestChange } from '#features/consumer/model/retained.ts';
 import { interestLosses } from '#features/consumer/service/interest-losses.ts';
+import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ApplyStep } from '../../model/apply/apply-plan.ts';
 import { skippedFilters } from './skipped-messages.ts';
@@ -34,19 +35,33 @@ export function interestChangeOf({
  * For each step that deletes or updates a consumer, adds to `loses` a description of the messages that the stream will
  * delete as a result.
  */
-export async function withConsumerLosses(steps: readonly ApplyStep[], account: AccountSession): Promise<ApplyStep[]> {
+export async function withConsumerLosses(
+  steps: readonly ApplyStep[],
+  live: LiveAssets,
+  account: AccountSession,
+): Promise<ApplyStep[]> {
   return Promise.all(
     steps.map(async (planned) => {
       const step = await withPositionLoss(planned, account);
-      const of = interestChangeOf(step);
-      // Ignore a stream that does not respond: its own step reports that.
-      const losses = of && (await interestLosses(account, of.stream, of.change).catch(() => null));
-      if (of === null || losses === null) return withSkipped(step, account);
-      const reason = reasonOfLoss(of.change.kind, of.change.name, losses);
-      const words = `${of.stream} deletes ${describeLosses(losses)}. ${reason.replace(/\.$/, '')}`;
+      const deleted = await describeDeleted(step, live, account);
+      if (deleted === null) return withSkipped(step, account);
       const irreversible = step.irreversible ?? 'Jetlab does not save the messages that the stream deletes.';
-      return { ...step, loses: [...step.loses, words], irreversible };
+      return { ...step, loses: [...step.loses, deleted], irreversible };
     }),
+  );
+}
+
+/** Says which messages a stream deletes because of a step on its consumer; `null` if it deletes none. */
+async function describeDeleted(step: ApplyStep, live: LiveAssets, account: AccountSession): Promise<string | null> {
+  const of = interestChangeOf(step);
+  if (of === null) return null;
+  const { stream, change } = of;
+  if ((live.streams.find(({ name }) => name === stream)?.['retention'] ?? 'limits') === 'limits') return null;
+  return interestLosses(account, stream, change).then(
+    (losses) =>
+      losses &&
+      `${stream} deletes ${describeLosses(losses)}. ${reasonOfLoss(change.kind, change.name, losses).replace(/\.$/, '')}`,
+    () => `Jetlab could not check whether ${stream} deletes messages that ${change.name} has not acked`,
   );
 }
 
