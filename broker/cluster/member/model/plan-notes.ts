@@ -25,6 +25,17 @@ export function describeEphemerals(survey: Survey, node: NodeName): string[] {
   return [`The servers delete the ephemeral consumers of ${node}, with their positions: ${named}.`];
 }
 
+/** Warns of the streams that are left with too few replicas. By default, a durable consumer needs as many as its stream. */
+export function describeTooFew(groups: readonly PlannedGroup[]): string[] {
+  const labels = groups
+    .filter(({ kind, outcome }) => kind === 'stream' && outcome === 'too-few')
+    .map(({ label }) => label);
+  if (labels.length === 0) return [];
+  return [
+    `Until a node joins, the servers can refuse new durable consumers of ${formatFew(labels, MAX_NAMED)} (10023).`,
+  ];
+}
+
 /** Warns of each stream that a removal leaves offline. */
 export function describeStranded(groups: readonly PlannedGroup[]): string[] {
   return groups

@@ -20,6 +20,7 @@ import {
   describeLeaderless,
   describeNoRecipient,
   describeStranded,
+  describeTooFew,
   describeUnfinishedMoves,
   describeWithoutMajority,
 } from './plan-notes.ts';
@@ -113,6 +114,7 @@ class Planner {
       steps: moves,
       notes: [
         ...notes,
+        ...describeTooFew(groups),
         ...new Set(wayOuts),
         ...describeAbsentSpares(groups, this.#checks.absent),
         `${node} stays in the cluster, and the servers can place new streams on it.`,
@@ -147,6 +149,7 @@ class Planner {
         ...this.#describeReturn(node, groups),
         ...describeEphemerals(this.#input.survey, node),
         ...describeStranded(groups),
+        ...describeTooFew(groups),
         ...describeWithoutMajority(this.#input.survey, groups),
         ...describeUnfinishedMoves(this.#input.survey, groups),
         ...describeEvenSize(nodesAfter.length),

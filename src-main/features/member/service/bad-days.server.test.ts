@@ -15,12 +15,16 @@ test('without a spare, the preview and the result say two replicas, and a later 
   await until('the audit names the missing replica', async () =>
     (await lab.call('health.audit', null)).findings.some(({ cause }) => cause === 'ORDERS has 2 of 3 replicas.'),
   );
+  await using app = await on.client();
+  const late = app.manager.consumers.add('ORDERS', { durable_name: 'late', ack_policy: 'explicit' });
+  await expect(late).rejects.toMatchObject({ code: 10023 });
   const removed = await on.change({ kind: 'remove', node: 'n3' });
   const last = await on.preview({ kind: 'remove', node: 'n2' });
   const urlsOfTwo = clientUrls(on.snapshot.value);
   const added = await on.change({ kind: 'add' });
 
   expect(plan.groups.map(({ outcome }) => outcome)).toEqual(['too-few', 'too-few']);
+  expect(plan.notes).toContain('Until a node joins, the servers can refuse new durable consumers of ORDERS (10023).');
   expect(membersAfter(evacuated)).toEqual({ meta: 'n1 n2 n3', ORDERS: 'n1 n2', 'ORDERS / c': 'n1 n2' });
   expect(membersAfter(removed)).toEqual({ meta: 'n1 n2' });
   expect(last.refusal?.message).toContain('a cluster needs two nodes');
