@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import { readdir, readFile, writeFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
+import { Objm } from '@nats-io/obj';
 import { connect } from '@nats-io/transport-node';
 import type { Locator } from '@playwright/test';
 import { DesktopApp } from '../../desktop/desktop-app.ts';
@@ -88,6 +89,25 @@ test('a user uploads, renames and restores objects, and cannot download a damage
   await expect(
     app.page.getByRole('grid', { name: 'Object buckets' }).getByRole('row', { name: 'assets' }),
   ).toBeVisible();
+});
+
+test('a rename names the links that it breaks, and the list marks them', async ({ app, lab }) => {
+  await newBucket(app, 'assets');
+  await using client = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
+  const store = await new Objm(client).open('assets');
+  await store.link('latest', await store.putBlob({ name: 'v1.txt' }, Buffer.from('one')));
+  await expect(object(app, 'latest')).toContainText('→ assets/v1.txt');
+  await expect(object(app, 'latest')).not.toContainText('Broken');
+
+  await object(app, 'v1.txt').filter({ hasText: 'SHA-256' }).click();
+  await inspector(app).getByRole('button', { name: 'Rename or edit' }).click();
+  const dialog = app.page.getByRole('dialog');
+  await dialog.getByRole('textbox', { name: 'Name' }).fill('v2.txt');
+  await expect(dialog).toContainText('This breaks 1 link in assetslatest');
+  await dialog.getByRole('button', { name: 'Save v1.txt' }).click();
+
+  await expect(object(app, 'latest')).toContainText('Broken → assets/v1.txt');
+  expect(await store.getBlob('latest')).toBeNull();
 });
 
 test('an upload continues after its leader is killed, and every byte is stored', async ({ app, lab }) => {

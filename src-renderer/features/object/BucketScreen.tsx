@@ -225,7 +225,10 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
           ) : (
             <DataTable
               label={`Objects of ${bucket}`}
-              columns={objectColumns(wanted === '')}
+              columns={objectColumns(
+                wanted === '',
+                (link) => link.bucket === bucket && link.name !== null && pending === null && !entries.has(link.name),
+              )}
               rows={rows}
               keyOf={(row) => row.key}
               selected={selected}

@@ -1,3 +1,4 @@
+import type { ObjectEntry } from '#features/object/model/object.ts';
 import type { Column } from '#renderer/ui/DataTable.tsx';
 import { bytes, count, counted } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
@@ -8,8 +9,13 @@ import styles from './ObjectsScreen.module.css';
 
 const collator = new Intl.Collator('en', { numeric: true });
 
-/** @param inFolders whether names are shown without their folder */
-export function objectColumns(inFolders: boolean): readonly Column<ObjectRow>[] {
+type IsMissing = (link: NonNullable<ObjectEntry['link']>) => boolean;
+
+/**
+ * @param inFolders whether names are shown without their folder
+ * @param isMissing whether the target of a link is known not to exist
+ */
+export function objectColumns(inFolders: boolean, isMissing: IsMissing): readonly Column<ObjectRow>[] {
   return [
     {
       id: 'name',
@@ -53,7 +59,7 @@ export function objectColumns(inFolders: boolean): readonly Column<ObjectRow>[] 
       id: 'digest',
       title: 'Digest',
       width: 'minmax(120px, 1fr)',
-      cell: (row) => row.kind === 'object' && <span className={styles.digest}>{lead(row.entry)}</span>,
+      cell: (row) => row.kind === 'object' && <span className={styles.digest}>{lead(row.entry, isMissing)}</span>,
     },
   ];
 }
@@ -62,9 +68,14 @@ export function objectColumns(inFolders: boolean): readonly Column<ObjectRow>[] 
  * Shows the target of a link. For any other object, shows the start and end of its digest, which are enough to tell two
  * digests apart.
  */
-function lead({ link, digest }: Extract<ObjectRow, { kind: 'object' }>['entry']) {
+function lead({ link, digest }: ObjectEntry, isMissing: IsMissing) {
   if (link)
-    return <SafeText text={`→ ${link.name === null ? `bucket ${link.bucket}` : `${link.bucket}/${link.name}`}`} />;
+    return (
+      <>
+        {isMissing(link) && <span className="text-late">Broken </span>}
+        <SafeText text={`→ ${link.name === null ? `bucket ${link.bucket}` : `${link.bucket}/${link.name}`}`} />
+      </>
+    );
   const text = digest.replace(/^SHA-256=/, '');
   return text === '' ? '' : `SHA-256 ${text.slice(0, 6)}…${text.slice(-5)}`;
 }

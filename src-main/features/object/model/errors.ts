@@ -12,7 +12,7 @@ const catalogue = {
         : `Somebody else has changed ${d.name} in ${d.bucket} (it has revision ${d.found}, not ${d.expected}).`,
     help:
       d.expected === 0
-        ? 'Choose another name, or replace the object (`jetlab obj put --replace`). Nothing was changed.'
+        ? 'Rename or delete that object first. An upload can also replace it (`jetlab obj put --replace`). Nothing was changed.'
         : 'Look at the new version, then decide again. Your change was not saved.',
   }),
   'object-damaged': (d: { bucket: string; name: string; reason: string }) => ({
