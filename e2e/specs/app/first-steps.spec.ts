@@ -21,8 +21,9 @@ test('each first step gives way once it is taken, also after a reload', async ({
 
   await app.open('Cluster');
   await page.getByRole('button', { name: 'Draw a system' }).click();
-  await page.getByRole('button', { name: /^Sample: shop/ }).click();
+  await page.getByRole('button', { name: /^Sample: shop/ }).dblclick();
   await expect(new CanvasPage(page).box('Stream ORDERS')).toBeVisible();
+  await expect(page.getByText('could not create the design')).toBeHidden();
 
   await app.open('Cluster');
   await page.reload();

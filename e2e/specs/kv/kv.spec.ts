@@ -111,6 +111,7 @@ test('a user browses a bucket, merges edits, restores revisions, and watches and
       const job = app.page.getByRole('group', { name: /^Import of 3 keys/ });
       await expect(job).toContainText('1 stored');
       await expect(job).toContainText('2 not stored');
+      await expect(job.getByRole('button', { name: 'Retry' })).toBeHidden();
       await job.getByRole('button', { name: 'Show 2 problems' }).click();
       await expect(kv.dialog).toContainText('Token 2 is empty');
       await app.page.keyboard.press('Escape');

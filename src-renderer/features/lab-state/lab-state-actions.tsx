@@ -44,6 +44,6 @@ export function labStateOffers(world: World): Offer[] {
   return [
     ...offer(saveLabState, null, world, { words }),
     ...offer(showLabStates, null, world, { words: `${words} restore ready-made` }),
-    ...SHAPES.flatMap((choice) => offer(resizeLab, choice, world, { words: 'cluster lab size shape servers' })),
+    ...SHAPES.flatMap((choice) => offer(resizeLab, choice, world, { words: 'resize cluster lab size shape servers' })),
   ];
 }

@@ -17,8 +17,13 @@ import { forgetKept } from './kept-text.ts';
 import type { Start } from './starts.ts';
 import { editsBetween } from './text-edit.ts';
 
+/** The titles of the designs that are being created, so that a double click makes only one. */
+const creating = new Set<string>();
+
 /** Saves the text as a new design under an unused name, and opens it. If the host refuses, shows the error. */
 export async function createDesign(host: HostClient, title: string, text: string, view: View = 'map'): Promise<void> {
+  if (creating.has(title)) return;
+  creating.add(title);
   await shown('Jetlab could not create the design', async () => {
     const id = freeId(idOf(title), await namesOf(host));
     const edits = editsBetween('', text === '' ? '\n' : text);
@@ -28,6 +33,7 @@ export async function createDesign(host: HostClient, title: string, text: string
     announce(`${id} added to the workspace`);
     navigate(pathOfDesign(id, view));
   });
+  creating.delete(title);
 }
 
 /** Opens a design's file in place. */

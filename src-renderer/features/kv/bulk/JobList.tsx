@@ -34,6 +34,9 @@ export function JobList({ bucket }: { bucket: string | null }) {
   );
 }
 
+/** A retry sends the same key with the same expected revision, so it would fail with these errors again. */
+const FINAL = new Set(['key-illegal', 'revision-conflict']);
+
 function JobRow({ job, onHide }: { job: KvJob; onHide: () => void }) {
   const host = useHost();
   const [isOpen, setOpen] = useState(false);
@@ -77,7 +80,7 @@ function JobRow({ job, onHide }: { job: KvJob; onHide: () => void }) {
           Cancel
         </Button>
       )}
-      {isOver && unsettled > 0 && (
+      {isOver && unsettled > job.failures.filter(({ code }) => FINAL.has(code)).length && (
         <Button size="sm" onPress={() => void callOnJob(host, 'kv.retryJob', job)}>
           Retry
         </Button>
