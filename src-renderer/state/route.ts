@@ -36,6 +36,18 @@ export function navigate(path: string): void {
   notify();
 }
 
+/**
+ * Call this before slow work that ends on another screen. The returned function navigates, unless the user has gone
+ * elsewhere in the meantime.
+ */
+export function navigateLater(go = navigate): (path: string) => void {
+  // A redirect keeps the key of a history entry, and a step of the user changes it.
+  const from = navigation.currentEntry?.key;
+  return (path) => {
+    if (navigation.currentEntry?.key === from) go(path);
+  };
+}
+
 /** Goes to a path, and replaces the current entry of the history. */
 export function redirect(path: string): void {
   if (path === currentPath()) return;

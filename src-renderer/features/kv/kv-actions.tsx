@@ -1,7 +1,7 @@
 import { shellWord } from '#basics/text/shell-word.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { kvPath, NEW_BUCKET } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigate, navigateLater } from '#renderer/state/route.ts';
 import type { World } from '#renderer/state/world.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 
@@ -46,6 +46,7 @@ export const createFleet = defineAction({
   detail: () => 'eight keys, 10 revisions per key',
   available: (_, world) => world.lab?.phase === 'ready' || 'This needs three running nodes.',
   async run(_, { host }) {
+    const go = navigateLater();
     const { newKvDraft } = await import('#features/kv/model/kv-config.ts');
     const draft = newKvDraft({
       bucket: 'fleet-state',
@@ -58,7 +59,7 @@ export const createFleet = defineAction({
       await host.call('kv.put', { bucket: 'fleet-state', key, value: btoa(text), expect: { at: 'any' } });
     }
     toast({ tone: 'plain', icon: 'kv', title: 'fleet-state created', text: 'It has eight example keys.' });
-    navigate(kvPath('fleet-state'));
+    go(kvPath('fleet-state'));
   },
 });
 

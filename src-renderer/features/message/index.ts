@@ -4,3 +4,4 @@ import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 export const MessagesTab = lazyPart(async () => (await import('./MessagesTab.tsx')).MessagesTab);
 export { messageOffers, showMessages } from './message-actions.tsx';
 export { subjectContextMenu, subjectGroup } from './subject-menu.ts';
+export { useMissing } from './use-missing.ts';

@@ -3,7 +3,7 @@ import { objectKind } from '#features/object/model/object-kind.ts';
 import type { ObjectBucketSummary } from '#features/object/model/object.ts';
 import { BucketField, useBucketForm, useSaveBucket } from '#renderer/features/bucket/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigateLater } from '#renderer/state/route.ts';
 import { useServerCount } from '#renderer/state/world.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
@@ -38,11 +38,12 @@ export function BucketDialog({ edited, onClose }: BucketDialogProps) {
     },
   });
   const submit = async () => {
+    const go = navigateLater();
     const done = form.isReady() && (await save(form.draft));
     if (!done) return;
     form.forget();
     onClose();
-    if (!edited) navigate(bucketPath(done.bucket));
+    if (!edited) go(bucketPath(done.bucket));
   };
   const field = (option: keyof ObjectBucketDraft, help?: string, hint = '') => {
     const effect = form.changes.find((change) => change.field === option)?.loses ?? form.adviceOf(option)[0];

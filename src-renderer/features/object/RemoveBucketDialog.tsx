@@ -1,7 +1,7 @@
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { LossesView, undoToast, useLosses } from '#renderer/features/stream/index.ts';
 import { useTopic, type HostClient } from '#renderer/host/index.ts';
-import { redirect } from '#renderer/state/route.ts';
+import { navigateLater, redirect } from '#renderer/state/route.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { bytes } from '#renderer/ui/figures.ts';
 import { toast } from '#renderer/ui/toasts.ts';
@@ -20,6 +20,7 @@ export function RemoveBucketDialog({ host, bucket, onClose }: RemoveBucketDialog
   const found = useTopic('object.buckets', null)?.find((item) => item.config.bucket === bucket);
   const { losses, error } = useLosses(`OBJ_${bucket}`, { kind: 'remove' });
   const run = async (confirm: string) => {
+    const go = navigateLater(redirect);
     const { snapshot, ...lost } = await host.call('object.removeBucket', { bucket, confirm });
     const title = `${bucket} deleted`;
     if (snapshot !== null) undoToast({ host, title, snapshot, messages: lost.messages });
@@ -28,7 +29,7 @@ export function RemoveBucketDialog({ host, bucket, onClose }: RemoveBucketDialog
         lost.bytes === null ? 'The size of the deleted objects is unknown.' : `${bytes(lost.bytes)} were deleted.`;
       toast({ tone: 'plain', icon: 'trash', title, text });
     }
-    redirect('/objects');
+    go('/objects');
   };
   return (
     <ConfirmDialog

@@ -1,6 +1,6 @@
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigate, navigateLater } from '#renderer/state/route.ts';
 import type { World } from '#renderer/state/world.ts';
 import { bytes } from '#renderer/ui/figures.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
@@ -35,6 +35,7 @@ export const createDocuments = defineAction({
   detail: () => 'an object bucket with one text file',
   available: (_, world) => world.lab?.phase === 'ready' || 'This needs a lab whose nodes are all running.',
   async run(_, { host, world }) {
+    const go = navigateLater();
     const [{ newObjectBucketDraft }, { enqueue }] = await Promise.all([
       import('#features/object/model/object-bucket.ts'),
       import('./upload-queue.ts'),
@@ -45,7 +46,7 @@ export const createDocuments = defineAction({
     const file = new File(['Drop your own files on this list to upload them.\n'], 'welcome.txt');
     const options = { chunkSize: null, metadata: {}, headers: {}, description: '' };
     enqueue(host, bucket, [{ name: file.name, file, replaces: 0 }], options);
-    navigate(bucketPath(bucket));
+    go(bucketPath(bucket));
   },
 });
 

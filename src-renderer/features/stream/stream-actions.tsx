@@ -3,7 +3,7 @@ import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { ALL_CONSUMERS, NEW_STREAM, SNAPSHOTS, streamPath } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigate, navigateLater } from '#renderer/state/route.ts';
 import type { World } from '#renderer/state/world.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { copyText } from '#renderer/ui/copy-text.ts';
@@ -65,6 +65,7 @@ export const createOrders = defineAction({
     return world.lab?.phase === 'ready' || 'This needs a cluster whose nodes are all running.';
   },
   async run(_, { host, world }) {
+    const go = navigateLater();
     const { name, leader } = await host.call('stream.create', fittedExample(world));
     toast({
       tone: 'plain',
@@ -72,7 +73,7 @@ export const createOrders = defineAction({
       title: `${name} created`,
       text: leader ? `Its leader is ${leader}. It now stores messages on orders.>.` : undefined,
     });
-    navigate(streamPath(name));
+    go(streamPath(name));
   },
 });
 

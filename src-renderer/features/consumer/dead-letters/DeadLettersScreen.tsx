@@ -13,6 +13,7 @@ import { CreateCapture } from './CreateCapture.tsx';
 import styles from './DeadLetters.module.css';
 import { LetterDetail } from './LetterDetail.tsx';
 import { LetterList } from './LetterList.tsx';
+import { MessageChecks } from './MessageChecks.tsx';
 import { RepublishDialog } from './RepublishDialog.tsx';
 import { useLetters } from './use-letters.ts';
 
@@ -65,6 +66,7 @@ export function DeadLettersScreen({ links }: { links: ReactNode }) {
         >
           {links}
         </ScreenBar>
+        <MessageChecks letters={letters.letters} onGone={letters.reload} />
         {capture?.at === 'missing' && <CreateCapture />}
         {capture?.at === 'unknown' && (
           <div className={styles.note}>

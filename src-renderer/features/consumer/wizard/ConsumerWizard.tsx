@@ -4,7 +4,7 @@ import { ChosenFields, createDraft, WizardBar, ProblemList } from '#renderer/fea
 import { useHost, useTopic, useWork } from '#renderer/host/index.ts';
 import { consumerPath, streamPath } from '#renderer/state/paths.ts';
 import { usePrefilled } from '#renderer/state/prefill.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigateLater } from '#renderer/state/route.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
 import { trackUnsaved } from '#renderer/ui/unsaved.ts';
@@ -49,6 +49,7 @@ export function ConsumerWizard({ stream }: { stream: string }) {
     });
   const submit = () =>
     doing(async () => {
+      const go = navigateLater();
       await deadLetters.make();
       const created = await host.call('consumer.create', { stream, config });
       draft.clear();
@@ -58,7 +59,7 @@ export function ConsumerWizard({ stream }: { stream: string }) {
         title: `${created.name} created`,
         text: deadLetters.makes === null ? undefined : `The stream ${deadLetters.makes} records its dead letters.`,
       });
-      navigate(consumerPath(stream, created.name));
+      go(consumerPath(stream, created.name));
     });
 
   const bar = (

@@ -11,7 +11,7 @@ import { changedNames, refusalsOf, ReviewChanges, useEdit } from '#renderer/feat
 import { useAnswer, useHost } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { consumerPath } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigate, navigateLater } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Checkbox } from '#renderer/ui/Checkbox.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -59,6 +59,7 @@ export function EditConsumer({ stream, name }: EditConsumerProps) {
   const back = consumerPath(stream, name, 'config');
   const submit = () =>
     run(async () => {
+      const go = navigateLater();
       const { now, config: next } = await merged();
       await deadLetters.make();
       const stored = await host.call('consumer.update', {
@@ -69,7 +70,7 @@ export function EditConsumer({ stream, name }: EditConsumerProps) {
       });
       const text = storedOtherwise(consumerFields, next, stored.config).join(' ');
       toast({ tone: text === '' ? 'plain' : 'late', icon: 'users', title: `${name} changed`, text });
-      navigate(back);
+      go(back);
     });
   if (!draft.hasBegun)
     return error ? (

@@ -5,7 +5,7 @@ import { useSaveBucket } from '#renderer/features/bucket/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { kvPath } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigate, navigateLater } from '#renderer/state/route.ts';
 import { useServerCount } from '#renderer/state/world.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
@@ -72,12 +72,13 @@ function Form({ now, servers, others }: FormProps) {
   useFirstFocus(form, true);
 
   const submit = async () => {
+    const go = navigateLater();
     const done = isReady() && (await save(draft));
     if (!done) return;
     forget();
     const text = now === null ? 'You can now create keys.' : `${counted(changes.length, 'option')} changed.`;
     toast({ tone: 'plain', icon: 'kv', title: `${done.bucket} ${now === null ? 'created' : 'changed'}`, text });
-    navigate(kvPath(done.bucket));
+    go(kvPath(done.bucket));
   };
   const cancel = () => {
     forget();

@@ -1,7 +1,7 @@
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { LossesView, undoToast, useLosses } from '#renderer/features/stream/index.ts';
 import { useTopic, type HostClient } from '#renderer/host/index.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigateLater } from '#renderer/state/route.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';
 import { toast } from '#renderer/ui/toasts.ts';
@@ -24,8 +24,9 @@ export function DeleteBucketDialog({ bucket, host, onClose }: DeleteBucketDialog
   );
   const { losses, error } = useLosses(`KV_${bucket}`, { kind: 'remove' });
   const remove = async (confirm: string) => {
+    const go = navigateLater();
     const lost = await host.call('kv.removeBucket', { bucket, confirm });
-    navigate('/kv');
+    go('/kv');
     const title = `${bucket} deleted`;
     if (lost.snapshot !== null) undoToast({ host, title, snapshot: lost.snapshot, messages: lost.messages });
     else {

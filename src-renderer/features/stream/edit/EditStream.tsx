@@ -16,7 +16,7 @@ import {
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
 import { streamPath } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigate, navigateLater } from '#renderer/state/route.ts';
 import { useAccountLimits } from '#renderer/state/use-account-limits.ts';
 import { useServerCount } from '#renderer/state/world.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -57,6 +57,7 @@ export function EditStream({ name }: { name: string }) {
   const changes = refusalsOf(diffStreamConfig(base, config, holds));
   const submit = () =>
     run(async () => {
+      const go = navigateLater();
       const { now, config: next } = await merged();
       const wanted = next as StreamConfig;
       if (!(await confirmUpdate(name, permanentChanges(now.config, wanted, now.state, Date.now())))) return;
@@ -66,7 +67,7 @@ export function EditStream({ name }: { name: string }) {
       const title = `${name} changed`;
       if (snapshot === null) toast({ tone: 'plain', icon: 'streams', title });
       else undoToast({ host, title, snapshot, messages: null });
-      navigate(config.num_replicas === base.num_replicas ? back : streamPath(name, 'overview'));
+      go(config.num_replicas === base.num_replicas ? back : streamPath(name, 'overview'));
     });
   const bar = (
     <ScreenBar

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useAnswer, useTopic, useWork, type HostClient } from '#renderer/host/index.ts';
 import { SNAPSHOTS } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigateLater } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -29,11 +29,12 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
   const copies = useAnswer('stream.brokenCopies', asked, { quietMs: 200 });
   const restore = () =>
     run(async () => {
+      const go = navigateLater();
       // The user can be faster than the list of broken copies, and must see it before the restore.
       if (asked && !copies.isCurrent && (await host.call('stream.brokenCopies', asked)).length > 0) return;
       await host.call('stream.restore', { folder, name: name.trim() === '' ? null : name.trim() });
       onClose();
-      navigate(SNAPSHOTS);
+      go(SNAPSHOTS);
     });
   return (
     <Dialog

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import type { Snapshot } from '#features/stream/model/snapshot.ts';
 import { useTopic, useWork, type HostClient } from '#renderer/host/index.ts';
 import { streamPath } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigateLater } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -39,10 +39,11 @@ export function UndoDialog({ snapshot, isTaken, copies, host, onClose }: UndoDia
   const { isBusy, error, run } = useWork('snapshot.undo');
   const undo = () =>
     run(async () => {
+      const go = navigateLater();
       const back = await host.call('snapshot.undo', { id, as: way === 'as' ? name : null, replace: replaces });
       toastRestored(back);
       onClose();
-      navigate(streamPath(back.stream));
+      go(streamPath(back.stream));
     });
   return (
     <Dialog

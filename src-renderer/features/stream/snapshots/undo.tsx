@@ -4,7 +4,7 @@ import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { SNAPSHOTS, streamPath } from '#renderer/state/paths.ts';
-import { navigate } from '#renderer/state/route.ts';
+import { navigateLater } from '#renderer/state/route.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
@@ -37,6 +37,7 @@ export function undoToast({ host, title, snapshot, messages }: UndoToast): void 
 
 /** Restores a snapshot. Asks first if a stream has its name, as after a purge, or if it breaks a mirror or source. */
 export async function restoreSnapshot(host: HostClient, id: string): Promise<void> {
+  const go = navigateLater();
   const { snapshots } = await whenTopic(host, 'snapshot.list', null, LISTED_MS, 'the snapshots', () => true);
   const snapshot = snapshots.find((one) => one.id === id);
   if (snapshot !== undefined) {
@@ -52,7 +53,7 @@ export async function restoreSnapshot(host: HostClient, id: string): Promise<voi
   }
   const back = await host.call('snapshot.undo', { id, as: null, replace: false });
   toastRestored(back);
-  navigate(streamPath(back.stream));
+  go(streamPath(back.stream));
 }
 
 async function undo(host: HostClient, id: string): Promise<void> {

@@ -11,7 +11,7 @@ import {
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { NEW_STREAM_FOR_TOPOLOGY, streamPath } from '#renderer/state/paths.ts';
 import { usePrefilled } from '#renderer/state/prefill.ts';
-import { navigate, usePath } from '#renderer/state/route.ts';
+import { navigateLater, usePath } from '#renderer/state/route.ts';
 import { useAccountLimits } from '#renderer/state/use-account-limits.ts';
 import { useServerCount } from '#renderer/state/world.ts';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -61,10 +61,11 @@ export function StreamWizard() {
     setChoosing(false);
   };
   const submit = async () => {
+    const go = navigateLater();
     const created = await create.call(config);
     if (!created) return;
     draft.clear();
-    navigate(returnsToTopology ? '/cluster' : streamPath(created.name));
+    go(returnsToTopology ? '/cluster' : streamPath(created.name));
     toast({
       tone: 'plain',
       icon: 'streams',
