@@ -52,7 +52,7 @@ export function addApplyCommands(design: Command, cli: () => Cli): void {
         }
         const text = assetsText(file, parsed);
         const environment = environmentFor(cli(), parsed.design, options.environment);
-        const compared = await lab.host.call('design.compare', { design: { text }, environment });
+        const { digest: _, ...compared } = await lab.host.call('design.compare', { design: { text }, environment });
         cli().out.answer(compared, (style) =>
           differenceLines(
             compared,
@@ -94,8 +94,9 @@ export function addApplyCommands(design: Command, cli: () => Cli): void {
         }
         const environment = environmentFor(cli(), parsed.design, options.environment);
         const input = { design: { text }, remove: options.remove, environment };
-        requireConfirmed((await lab.host.call('design.compare', input)).steps, options.confirm);
-        const report = await lab.host.call('design.apply', input);
+        const { steps, digest } = await lab.host.call('design.compare', input);
+        requireConfirmed(steps, options.confirm);
+        const report = await lab.host.call('design.apply', { ...input, digest });
         cli().out.answer(report, (style) => reportLines(report, style));
         if (report.outcome !== 'applied' && report.outcome !== 'nothing-to-do') process.exitCode = EXIT.refused;
         else {

@@ -17,7 +17,7 @@ import type { ApplyReport, DesignStep } from '../model/reports.ts';
  * @param file the design's file
  */
 export function differenceLines(
-  { differences, steps, renames, mappedAway }: OutputOf<'design.compare'>,
+  { differences, steps, renames, mappedAway }: Omit<OutputOf<'design.compare'>, 'digest'>,
   { design, file, site }: { design: Design; file: string; site: CommandTarget },
   style: Style,
 ): string[] {

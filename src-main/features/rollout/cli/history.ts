@@ -34,16 +34,13 @@ export function addDesignHistoryCommands(design: Command, cli: () => Cli): void 
     .action((typed: string | undefined, options: { dryRun?: boolean; confirm?: string[] }) =>
       withLab(cli(), async (lab) => {
         const id = await idOf(lab, typed);
-        const plan = await lab.host.call('applied.plan', { id });
+        const { digest, ...plan } = await lab.host.call('applied.plan', { id });
         if (options.dryRun === true) {
           return cli().out.answer({ id, ...plan }, () => [...plan.steps.flatMap(stepLines), ...plan.remarks]);
         }
         requireConfirmed(plan.steps, options.confirm, plan.questions);
         for (const remark of plan.remarks) cli().out.remark(remark);
-        const report = await lab.host.call('applied.takeBack', {
-          id,
-          accepted: plan.questions.map(({ name }) => name),
-        });
+        const report = await lab.host.call('applied.takeBack', { id, digest });
         cli().out.answer({ id, ...report }, (style) => reportLines(report, style, 'the state from before'));
         if (report.outcome !== 'applied' && report.outcome !== 'nothing-to-do') process.exitCode = EXIT.refused;
       }),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { Applied, TakeBackPlan } from '../model/applied.ts';
-import { ApplyReport } from '../model/reports.ts';
+import { ApplyReport, StepsDigest } from '../model/reports.ts';
 
 const id = Applied.shape.id;
 
@@ -15,11 +15,7 @@ export const applied = {
   /** Undoes an apply, completely or not at all. The undo is recorded too, so it can be undone itself. */
   'applied.takeBack': command({
     effect: 'write',
-    input: z.object({
-      id,
-      /** The names in the `questions` that the user has seen. The undo is refused if it has others by now. */
-      accepted: z.array(z.string()).optional(),
-    }),
+    input: z.object({ id, digest: StepsDigest.optional() }),
     output: ApplyReport,
   }),
 };

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { DesignSource } from '#features/design/model/design.ts';
 import { command } from '#platform/protocol/contract.ts';
 import { FollowedRename } from '../model/rename/rename.ts';
-import { ApplyReport, DesignDifference, DesignStep, MappedAway } from '../model/reports.ts';
+import { ApplyReport, DesignDifference, DesignStep, MappedAway, StepsDigest } from '../model/reports.ts';
 
 const removals = z.array(z.string()).max(10_000).default([]);
 
@@ -19,6 +19,7 @@ export const apply = {
     output: z.object({
       differences: z.array(DesignDifference),
       steps: z.array(DesignStep),
+      digest: StepsDigest,
       /**
        * The subject renames that are in progress, which an apply preserves. The reported differences use the subject
        * names that the cluster needs in the rename's current phase.
@@ -37,7 +38,7 @@ export const apply = {
    */
   'design.apply': command({
     effect: 'write',
-    input: z.object({ design: DesignSource, remove: removals, environment }),
+    input: z.object({ design: DesignSource, remove: removals, environment, digest: StepsDigest.optional() }),
     output: ApplyReport,
   }),
 };

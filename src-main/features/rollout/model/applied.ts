@@ -4,7 +4,7 @@ import { Actor } from '#broker/cluster/lab/model/node.ts';
 import { Declared } from '#features/config/model/asset-change.ts';
 import { PlannedConsumer, PlannedStream } from '#features/design/model/document.ts';
 import { RenamePhaseName, RenamingInput } from './rename/rename.ts';
-import { ApplyReport, DesignStep } from './reports.ts';
+import { ApplyReport, DesignStep, StepsDigest } from './reports.ts';
 
 const sinceEpoch = z.number().describe('milliseconds since the epoch');
 
@@ -65,6 +65,7 @@ export type AppliedRecord = z.infer<typeof AppliedRecord>;
 /** The plan for undoing an apply, given the current state of the cluster. */
 export const TakeBackPlan = z.object({
   steps: z.array(DesignStep),
+  digest: StepsDigest,
   /** Sentences about data that cannot be restored, and about changes that others have made since. */
   remarks: z.array(z.string()),
   /** The streams in which the undo would delete messages, and the consumers that would skip some. Each needs a yes. */

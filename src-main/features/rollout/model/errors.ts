@@ -23,6 +23,10 @@ const catalogue = {
     message: `The new stream ${d.stream} stays with its consumers, because it has already stored messages.`,
     help: 'Correct the design and apply it again, or take the apply back.',
   }),
+  'steps-changed': (_: Record<never, never>) => ({
+    message: 'The cluster has changed since the steps were planned.',
+    help: 'Nothing was changed. Look at the steps again, then repeat this.',
+  }),
   'simulation-running': (_: Record<never, never>) => ({
     message: 'A simulation is already running.',
     help: 'Stop it first, then start the new one.',

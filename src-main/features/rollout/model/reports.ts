@@ -41,6 +41,9 @@ export const DesignStep = z.object({
 });
 export type DesignStep = z.infer<typeof DesignStep>;
 
+/** Identifies planned steps. A command that gets it runs no other steps. */
+export const StepsDigest = z.string().max(100);
+
 /** Subjects of a stream that a mapping redirects to subjects that no stream stores. */
 export const MappedAway = z.object({
   stream: z.string(),

@@ -74,10 +74,10 @@ export const stream = {
    * subscriber.
    */
   'stream.move': topic({ past: 'none', params: Named, value: StreamMove.nullable() }),
-  /** A text that changes whenever the configuration of a stream, or of one of its consumers, does. */
+  /** A text that changes whenever the configuration of a stream, or of one of its consumers, does. `null` means all. */
   'stream.configVersion': topic({
     past: 'none',
-    params: Named.extend({ consumer: z.string().nullable() }),
+    params: Named.extend({ consumer: z.string().nullable() }).nullable(),
     value: z.string(),
   }),
   'stream.cancelMove': command({ effect: 'write', input: Named, output: z.null() }),

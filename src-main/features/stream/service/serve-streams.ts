@@ -135,7 +135,7 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       return describeAfterRestore(origin, Number(file.state['last_seq']) || 0, await copiers(origin));
     },
     'stream.move': ({ name }) => moveSource(async () => (await readStream(up(name), name)).move),
-    'stream.configVersion': ({ name, consumer }) => configVersion(target.watch, name, consumer),
+    'stream.configVersion': (of) => configVersion(target.watch, of),
     'stream.cancelMove': async ({ name }) => {
       requireVersion(target, 'cancelling a move', '2.15.0');
       const context = {

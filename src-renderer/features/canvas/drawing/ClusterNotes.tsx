@@ -65,12 +65,10 @@ export function ClusterNotes({ id, scene }: { id: string; scene: Scene }) {
 /** The differences between the design and the cluster. Empty while they are unknown. */
 function useDifferences(id: string, design: Design): readonly Difference[] {
   const host = useHost();
-  const streams = useTopic('stream.list', null)
-    ?.map(({ name, subjects, consumers }) => [name, subjects, consumers])
-    .join('\n');
+  const configs = useTopic('stream.configVersion', null);
   const [known, setKnown] = useState<{ design: Design; differences: readonly Difference[] } | null>(null);
   useEffect(() => {
-    if (streams === undefined || design.streams.length === 0 || design.subjects.length > MAX_SUBJECTS) return undefined;
+    if (configs === undefined || design.streams.length === 0 || design.subjects.length > MAX_SUBJECTS) return undefined;
     let isCurrent = true;
     const compare = async () => {
       await saver.flush();
@@ -84,7 +82,7 @@ function useDifferences(id: string, design: Design): readonly Difference[] {
       isCurrent = false;
       clearTimeout(timer);
     };
-  }, [host, id, design, streams]);
+  }, [host, id, design, configs]);
   const isCurrent = known?.design.streams === design.streams && known.design.consumers === design.consumers;
   return isCurrent ? known.differences : [];
 }

@@ -1,7 +1,6 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import type { ErrorData } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
-import type { OutputOf } from '#features/contracts.ts';
 import { environmentNames, environmentOn } from '#features/design/model/environment.ts';
 import { endedSubjects, formatEnded } from '#features/rollout/model/apply/ended-subjects.ts';
 import { stepsToConfirm } from '#features/rollout/model/apply/permanent-steps.ts';
@@ -12,7 +11,7 @@ import { saver } from '#renderer/features/design/document/design-saver.ts';
 import { useDesign } from '#renderer/features/design/document/design-state.ts';
 import { useLint } from '#renderer/features/design/lint/lint-store.ts';
 import { EnvironmentSelect } from '#renderer/features/design/parts/EnvironmentSelect.tsx';
-import { useHost, useTopic } from '#renderer/host/index.ts';
+import { useFreshAnswer, useHost, useTopic } from '#renderer/host/index.ts';
 import { currentTarget, navigate } from '#renderer/state/route.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -31,17 +30,27 @@ import { Differences } from './Differences.tsx';
 import { IrreversibleNote } from './IrreversibleNote.tsx';
 import { KeptRenames } from './KeptRenames.tsx';
 
-type Comparison = OutputOf<'design.compare'>;
-
 /** Compares the design with the cluster, shows the steps that would apply it, and afterwards their result. */
 export function CompareView({ id }: { id: string }) {
+  const design = useDesign((state) => state.history?.design);
+  const [environment, setEnvironment] = useState(() => (design ? environmentOn(design, currentTarget()) : null));
+  return (
+    <div className={styles.area} role="region" aria-label="Compare with cluster" tabIndex={-1}>
+      {design && environmentNames(design).length > 0 && (
+        <EnvironmentSelect design={design} value={environment} onChange={setEnvironment} />
+      )}
+      <Comparison key={environment} id={id} environment={environment} />
+    </div>
+  );
+}
+
+function Comparison({ id, environment }: { id: string; environment: string | null }) {
   const host = useHost();
   const design = useDesign((state) => state.history?.design);
   const errors = useLint((state) => state.report?.blocking ?? 0);
   const phase = useTopic('lab.snapshot', null)?.phase;
+  const configs = useTopic('stream.configVersion', null);
   const [removing, setRemoving] = useState<ReadonlySet<string>>(new Set());
-  const [comparison, setComparison] = useState<Comparison | null>(null);
-  const [error, setError] = useState<ErrorData | null>(null);
   /** The error of the last attempt to apply the design. It stays on screen during the next comparison. */
   const [failure, setFailure] = useState<ErrorData | null>(null);
   const [report, setReport] = useState<ApplyReport | null>(null);
@@ -49,28 +58,14 @@ export function CompareView({ id }: { id: string }) {
   const [isDespite, setDespite] = useState(false);
   const { confirm, dialog } = useConfirmation();
   const [round, setRound] = useState(0);
-  const [environment, setEnvironment] = useState(() => (design ? environmentOn(design, currentTarget()) : null));
-
-  useEffect(() => {
-    let isCurrent = true;
-    saver
-      .flush()
-      .then(() => host.call('design.compare', { design: { id }, remove: [...removing], environment }))
-      .then((found) => {
-        if (!isCurrent) return;
-        setComparison(found);
-        setError(null);
-      })
-      .catch((thrown: unknown) => {
-        if (!isCurrent) return;
-        // Clear the previous comparison, because it belongs to an older version of the design.
-        setComparison(null);
-        setError(toErrorData(thrown, 'design.compare'));
-      });
-    return () => {
-      isCurrent = false;
-    };
-  }, [host, id, design, removing, round, phase, environment]);
+  const input = { design: { id }, remove: [...removing], environment };
+  // The host compares the saved design, so the first round waits for the save.
+  useEffect(() => void saver.flush().then(() => setRound((value) => value + 1)), [design]);
+  const { answer: comparison, error } = useFreshAnswer(
+    'design.compare',
+    round === 0 || isBusy ? undefined : input,
+    `${round} ${phase} ${configs}`,
+  );
 
   const apply = async () => {
     setBusy(true);
@@ -78,10 +73,7 @@ export function CompareView({ id }: { id: string }) {
     setReport(null);
     try {
       await saver.flush();
-      const input = { design: { id }, remove: [...removing], environment };
-      // Compare again before asking for confirmation. The streams may have received messages since the displayed
-      // comparison, so a step may now delete data.
-      const asked = stepsToConfirm((await host.call('design.compare', input)).steps);
+      const asked = stepsToConfirm(steps);
       const question = {
         title: 'Apply the design',
         word: (asked.length === 1 ? asked[0]?.name : undefined) ?? 'apply',
@@ -89,7 +81,7 @@ export function CompareView({ id }: { id: string }) {
         children: <IrreversibleNote steps={asked} />,
       };
       if (asked.length > 0 && !(await confirm(question))) return;
-      const done = await host.call('design.apply', input);
+      const done = await host.call('design.apply', { ...input, digest: comparison?.digest });
       setReport(done);
       setRemoving(new Set());
       announce(outcomeLabels[done.outcome]);
@@ -107,6 +99,7 @@ export function CompareView({ id }: { id: string }) {
   const ended = design && comparison ? endedSubjects(design, comparison.differences) : [];
   const renamed = ended.find((subject) => subject.now !== null);
   const losing = steps.filter((step) => step.loses.length > 0 && step.irreversible === null);
+  const deletes = losing.some(({ kind }) => kind === 'stream');
   const blocked =
     errors > 0 && !isDespite
       ? `First correct ${counted(errors, 'lint error')}.`
@@ -125,17 +118,7 @@ export function CompareView({ id }: { id: string }) {
     return () => removeEventListener('keydown', listener);
   }, []);
   return (
-    <div className={styles.area} role="region" aria-label="Compare with cluster" tabIndex={-1}>
-      {design && environmentNames(design).length > 0 && (
-        <EnvironmentSelect
-          design={design}
-          value={environment}
-          onChange={(next) => {
-            setEnvironment(next);
-            setComparison(null);
-          }}
-        />
-      )}
+    <>
       {error && (
         <ErrorNote
           error={error}
@@ -203,8 +186,9 @@ export function CompareView({ id }: { id: string }) {
               </Note>
             )}
             {losing.length > 0 && (
-              <Note kind="late" title="This deletes stored data">
-                {losing.map(lossOf).join('. ')}. Jetlab makes a backup first and restores it if a later step fails.
+              <Note kind="late" title={deletes ? 'This deletes stored data' : 'This affects clients'}>
+                {losing.map(lossOf).join('. ')}.
+                {deletes && ' Jetlab makes a backup first and restores it if a later step fails.'}
               </Note>
             )}
             {steps.length > 0 && (
@@ -231,7 +215,7 @@ export function CompareView({ id }: { id: string }) {
           />
         </>
       )}
-    </div>
+    </>
   );
 }
 

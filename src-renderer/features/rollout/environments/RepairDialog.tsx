@@ -51,9 +51,10 @@ export function RepairDialog({ row, sides, path, onRepaired, onClose }: RepairDi
     isHere && text !== undefined
       ? { design: { text }, remove: presence[from] === 'missing' ? [removalOf(row)] : [] }
       : undefined;
-  const compared = useAnswer('design.compare', request);
-  const steps = request && compared.isCurrent ? compared.answer?.steps : undefined;
   const apply = useCall('design.apply');
+  const [attempts, setAttempts] = useState(0);
+  const compared = useAnswer('design.compare', request, { again: attempts });
+  const steps = request && compared.isCurrent ? compared.answer?.steps : undefined;
   const fields =
     presence[to] === 'there' ? row.fields.filter(({ values }) => !isSameValue(values[from], values[to])) : [];
   const wanted = text === undefined ? null : parseDesign(text).design;
@@ -77,7 +78,8 @@ export function RepairDialog({ row, sides, path, onRepaired, onClose }: RepairDi
     if (isElsewhere) return openTarget(site, path);
     if (edit) useDesign.getState().change(edit.change);
     else if (request) {
-      const done = await apply.call(request);
+      const done = await apply.call({ ...request, digest: compared.answer?.digest });
+      setAttempts(attempts + 1);
       if (done?.outcome !== 'applied') return setReport(done ?? null);
     }
     announce(`Changed ${kind} ${name} in ${target.label}`);

@@ -17,9 +17,10 @@ const POLL_MS = 1_000;
 export function TakeBackDialog({ id, title, onClose }: Pick<Applied, 'id' | 'title'> & { onClose: () => void }) {
   const takeBack = useCall('applied.takeBack');
   const [report, setReport] = useState<Applied['report'] | null>(null);
-  const { answer: plan, error } = useFreshAnswer('applied.plan', report ? undefined : { id }, useNow(POLL_MS));
-  const accepted = plan?.questions.map(({ name }) => name) ?? [];
-  const takeNow = async () => setReport((await takeBack.call({ id, accepted })) ?? null);
+  // A plan that is made during the undo would describe its half-done work.
+  const asked = report || takeBack.isBusy ? undefined : { id };
+  const { answer: plan, error } = useFreshAnswer('applied.plan', asked, useNow(POLL_MS));
+  const takeNow = async () => setReport((await takeBack.call({ id, digest: plan?.digest })) ?? null);
   const refused = plan?.steps.some((step) => step.refused.length > 0) ?? false;
   return (
     <Dialog

@@ -158,3 +158,16 @@ test.each([
       expect((await manager.streams.getMessage(stream, { seq }))?.subject).toBe(subject);
   },
 );
+
+test('a renamed stream is refused with the name of the old one, until that is to be deleted', async () => {
+  const named = (name: string) => ({
+    text: `{ version: 1, name: renamed, streams: [{ name: ${name}, subjects: [hold.*] }] }`,
+  });
+  await core.call('design.apply', { design: named('BEFORE') });
+
+  const { steps } = await core.call('design.compare', { design: named('AFTER') });
+
+  expect(steps.flatMap(({ refused }) => refused)).toEqual([expect.stringContaining('BEFORE already stores hold.*')]);
+  const report = await core.call('design.apply', { design: named('AFTER'), remove: ['stream:BEFORE'] });
+  expect(report.outcome).toBe('applied');
+});

@@ -5,10 +5,12 @@ import type { DesignReader } from '#features/design/service/design-reader.ts';
 import { serve, type Caller, type Served } from '#platform/rpc/serve.ts';
 import { apply } from '../../contract/apply.ts';
 import { mappedAway } from '../../model/apply/mapped-away.ts';
+import { refuseTakenSubjects } from '../../model/apply/taken-subjects.ts';
 import { afterTargets } from '../../model/rename/phases.ts';
 import type { KeptRenames } from '../rename/kept-renames.ts';
 import type { Applier } from './applier.ts';
 import { withoutRequests } from './apply-design.ts';
+import { digestOf, requireShown } from './shown-steps.ts';
 
 interface ApplyParts {
   reader: DesignReader;
@@ -27,7 +29,10 @@ export function serveApply({ reader, applier, renames, isLab }: ApplyParts): Ser
     const live = await applier.live();
     const followed = renames.follow(planned, live);
     const remove = new Set(input.remove);
-    const steps = await applier.stepsTo([{ design: followed.design, remove }], followed.live);
+    const steps = refuseTakenSubjects(
+      await applier.stepsTo([{ design: followed.design, remove }], followed.live),
+      followed.live,
+    );
     return {
       name: environment === null ? planned.name : `${planned.name} for ${environment}`,
       live,
@@ -44,6 +49,7 @@ export function serveApply({ reader, applier, renames, isLab }: ApplyParts): Ser
     return {
       differences: compareWithLive(planned, live),
       steps: steps.map(withoutRequests),
+      digest: digestOf(steps),
       renames,
       mappedAway: mappedAway(after.streams, after.mappings),
     };
@@ -52,6 +58,7 @@ export function serveApply({ reader, applier, renames, isLab }: ApplyParts): Ser
   function run(input: InputOf<'design.apply'>, by: Caller['actor']): Promise<OutputOf<'design.apply'>> {
     return applier.inTurn(async () => {
       const { name, live, steps } = await plan(input);
+      requireShown(steps, input.digest);
       const text = 'id' in input.design ? reader.files.read(input.design.id).text : input.design.text;
       return applier.apply(steps, live, { by, title: `Design ${name}`, text });
     });

@@ -1,5 +1,5 @@
 import { commandError } from '#basics/errors/command-errors.ts';
-import { formatCountOf, formatFew } from '#basics/text/count.ts';
+import { formatCountOf } from '#basics/text/count.ts';
 import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { LiveAssets } from '#features/design/model/compare/live.ts';
 import type { Target } from '#features/target/service/target.ts';
@@ -16,6 +16,7 @@ import type { AppliedLog } from './applied-log.ts';
 import type { Applier } from './applier.ts';
 import { withoutRequests } from './apply-design.ts';
 import { fromWhereItWas, type StreamSnapshots } from './kept-assets.ts';
+import { digestOf, requireShown } from './shown-steps.ts';
 import { streamPositions } from './stream-positions.ts';
 
 interface TakeBackOptions {
@@ -38,13 +39,13 @@ export class TakeBackService {
       'applied.list': () => log.list,
       'applied.plan': async ({ id }) => {
         const { steps, remarks, questions } = await this.#plan(log.read(id));
-        return { steps: steps.map(withoutRequests), remarks, questions };
+        return { steps: steps.map(withoutRequests), digest: digestOf(steps), remarks, questions };
       },
-      'applied.takeBack': ({ id, accepted }, { actor }) => this.#takeBack(log.read(id), actor, accepted),
+      'applied.takeBack': ({ id, digest }, { actor }) => this.#takeBack(log.read(id), actor, digest),
     });
   }
 
-  async #takeBack(record: AppliedRecord, by: Actor, accepted: readonly string[] | undefined): Promise<ApplyReport> {
+  async #takeBack(record: AppliedRecord, by: Actor, digest: string | undefined): Promise<ApplyReport> {
     if (record.takenBackAt !== null) {
       throw commandError('not-allowed', {
         reason: 'this apply was already taken back',
@@ -53,13 +54,8 @@ export class TakeBackService {
     }
     const { applier, log } = this.#options;
     return applier.inTurn(async () => {
-      const { steps, live, questions } = await this.#plan(record);
-      const unseen = questions.filter(({ name }) => accepted?.includes(name) === false);
-      if (unseen.length > 0)
-        throw commandError('not-allowed', {
-          reason: `by now this would lose messages of ${formatFew(unseen.map(({ name }) => name))}`,
-          wayOut: 'Nothing was changed. Look at the steps again.',
-        });
+      const { steps, live } = await this.#plan(record);
+      requireShown(steps, digest);
       const about = { by, title: `Taken back: ${record.title}`, takesBack: record.id };
       const report = await applier.apply(steps, live, about);
       const isBack = report.outcome === 'applied' || report.outcome === 'nothing-to-do';
@@ -68,7 +64,9 @@ export class TakeBackService {
     });
   }
 
-  async #plan(record: AppliedRecord): Promise<Omit<TakeBackPlan, 'steps'> & { steps: ApplyStep[]; live: LiveAssets }> {
+  async #plan(
+    record: AppliedRecord,
+  ): Promise<Omit<TakeBackPlan, 'steps' | 'digest'> & { steps: ApplyStep[]; live: LiveAssets }> {
     const { applier, keeper, log, renames, target: site } = this.#options;
     const phase = log.phaseOf(record);
     if (phase !== null) this.#requireInOrder(record, phase);

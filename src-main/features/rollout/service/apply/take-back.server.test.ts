@@ -121,17 +121,60 @@ test('a narrower filter names the waiting messages that it skips, and an undo as
   await core.call('design.apply', filtered('f.old.*', 'f.new.*'));
   const id = lastApplied();
   await js.publish('f.old.a');
-  expect((await core.call('applied.plan', { id })).questions).toEqual([]);
+  const { questions, digest } = await core.call('applied.plan', { id });
+  expect(questions).toEqual([]);
 
   await js.publish('f.new.a');
 
   expect((await core.call('applied.plan', { id })).questions).toEqual([
     { name: 'F/reader', text: expect.stringContaining('waiting messages on f.new.*') },
   ]);
-  await expect(core.call('applied.takeBack', { id, accepted: [] })).rejects.toThrow('messages of F/reader');
+  await expect(core.call('applied.takeBack', { id, digest })).rejects.toMatchObject({ code: 'steps-changed' });
   expect(await losses('f.old.a', 'f.new.a')).toEqual([]);
   expect(await losses('f.old.b', 'f.new.a')).toEqual([expect.stringContaining('waiting messages on f.old.*')]);
   const reader = await js.consumers.get('F', 'reader');
   for (const _ of ['old', 'new']) await (await reader.next())?.ackAck();
   expect((await core.call('applied.plan', { id })).questions).toEqual([]);
+});
+
+test('an apply runs only the steps that were shown, whatever another client does in between', async () => {
+  const client = await core.connect();
+  const { streams, consumers } = await jetstreamManager(client);
+  const planned = [
+    { name: 'A', subjects: ['a'], max_msgs: 5 },
+    { name: 'B', subjects: ['b'], max_msgs: 5 },
+    { name: 'C', subjects: ['c'] },
+  ];
+  const design = { text: JSON.stringify({ version: 1, name: 'shown', streams: planned }) };
+  const publish = async (subject: string, count: number) => {
+    for (let at = 0; at < count; at++) await jetstream(client).publish(subject);
+  };
+  const changes: [runs: boolean, change: () => Promise<unknown>][] = [
+    [false, () => streams.update('B', { max_msgs: 1_000 })],
+    [false, () => streams.update('A', { subjects: ['a', 'theirs'] })],
+    [false, () => streams.add({ name: 'C', subjects: ['c', 'legacy'] })],
+    [true, () => publish('a', 3)],
+    [true, () => streams.update('B', { description: 'theirs' })],
+    [true, () => consumers.add('A', { durable_name: 'theirs', ack_policy: 'explicit' })],
+  ];
+  const all = () => streams.list().next();
+  const configs = async () => (await all()).map(({ config }) => config).toSorted((a, b) => (a.name < b.name ? -1 : 1));
+
+  for (const [runs, change] of changes) {
+    await streams.add({ name: 'A', subjects: ['a', 'old'], max_msgs: 100 });
+    await streams.add({ name: 'B', subjects: ['b'], max_msgs: 5 });
+    await publish('a', 8);
+    const { digest } = await core.call('design.compare', { design });
+    await change();
+    const before = await configs();
+
+    const applied = core.call('design.apply', { design, digest });
+
+    if (runs) expect(await applied, String(change)).toMatchObject({ outcome: 'applied' });
+    else {
+      await expect(applied, String(change)).rejects.toMatchObject({ code: 'steps-changed' });
+      expect(await configs()).toEqual(before);
+    }
+    for (const { config } of await all()) if (/^[ABC]$/.test(config.name)) await streams.delete(config.name);
+  }
 });
