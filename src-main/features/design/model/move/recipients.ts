@@ -12,6 +12,7 @@ import { coreReaders } from '../system/core-readers.ts';
 import { MessageRoutes, routedStream } from '../system/message-routes.ts';
 import { toPattern } from '../tokens.ts';
 import { nameOf, type Renames } from './follow-subjects.ts';
+import { mappedFrom } from './mapped-from.ts';
 
 /** The maximum number of concrete sample subjects that are tried for one planned subject. */
 const MAX_SAMPLES = 64;
@@ -49,6 +50,7 @@ export function changedRecipients(before: Design, after: Design, renames: Rename
   ];
   const found = new Map<string, ChangedRecipient>();
   const merged = Map.groupBy(renames.keys(), (subject) => nameOf(renames.get(subject)));
+  const sourcesOf = mappedFrom(before, after);
   const subjects = atRisk(before, after, renames);
   for (const environment of [null, ...environmentNames(before)]) {
     const [old, next] = [
@@ -65,6 +67,7 @@ export function changedRecipients(before: Design, after: Design, renames: Rename
         }
       };
       for (const sample of combinations(tokens.map(oldValues))) {
+        for (const source of sourcesOf(sample)) note(old(source), next(source), true);
         const was = old(sample.join('.'));
         const values = renames.get(subject)?.map(({ text, from }) => {
           const [own = '', value = ''] = [tokens[from ?? -1], sample[from ?? -1]];
