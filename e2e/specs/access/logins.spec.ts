@@ -55,6 +55,26 @@ test('a user edits logins as a table, asks what they allow, and connects with a 
   });
 });
 
+test('a draft of the logins does not silently delete a user who was added in a terminal', async ({ app, lab }) => {
+  const { page } = app;
+  await app.ready();
+  await app.open('Connect');
+  await page.getByRole('link', { name: 'Logins' }).click();
+  await page.getByRole('button', { name: 'Add a user' }).click();
+  await page.getByRole('textbox', { name: 'Name', exact: true }).fill('amy');
+  const save = page.getByRole('button', { name: 'Save logins' });
+  await expect(save).toBeEnabled();
+
+  await lab.jetlab('access', 'user', 'web', '--publish', 'web.>');
+
+  await expect(page.getByRole('alert').filter({ hasText: 'Somebody else has changed this' })).toBeVisible();
+  await expect(save).toBeDisabled();
+  await page.getByRole('button', { name: 'Keep my version' }).click();
+  await expect(save).toBeEnabled();
+  await page.getByRole('button', { name: 'Discard changes' }).click();
+  await expect(page.getByRole('button', { name: 'Remove web' })).toBeVisible();
+});
+
 test('the window warns before a stop empties a stream in memory', async ({ app, lab }) => {
   const { page } = app;
   await app.ready();

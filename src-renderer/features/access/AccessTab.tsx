@@ -4,7 +4,7 @@ import { checkAccess } from '#features/access/model/check-access.ts';
 import { stopsForLogins } from '#features/access/model/stops.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
-import { createFormDraft } from '#renderer/state/form-draft.ts';
+import { createFormDraft } from '#renderer/state/form-draft.tsx';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
@@ -32,7 +32,9 @@ export function AccessTab() {
 }
 
 function Editor({ state }: { state: AccessState }) {
-  const [draft, setDraft] = useAccessDraft();
+  const write = useRestart('access.write');
+  const { certificatesEnd: _end, folder: _folder, ...saved } = state;
+  const { draft, setDraft, conflict } = useAccessDraft(saved, write.isBusy);
   /**
    * A React key that is increased to reset the fields when the draft is saved or discarded. Otherwise they would keep
    * their typed text.
@@ -40,7 +42,6 @@ function Editor({ state }: { state: AccessState }) {
   const [round, setRound] = useState(0);
   const form = useRef<HTMLDivElement>(null);
   useFocusStays(form);
-  const write = useRestart('access.write');
   const shown: Access = draft ?? state;
   const stops = stopsForLogins(state, shown);
   const problem = draft && checkAccess(draft);
@@ -77,13 +78,14 @@ function Editor({ state }: { state: AccessState }) {
       </Fragment>
       <div className={styles.save}>
         {write.question}
+        {conflict}
         {problem && <Note kind="late" role="status" title={`${problem.field}: ${problem.reason}.`} />}
         {write.error && <ErrorNote error={write.error} />}
         <div className="line">
           <Button
             variant="primary"
             busy={write.isBusy}
-            isDisabled={draft === null || problem !== null}
+            isDisabled={draft === null || problem !== null || conflict !== null}
             onPress={() => void save()}
           >
             Save logins

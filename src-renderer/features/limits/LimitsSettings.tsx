@@ -11,7 +11,7 @@ import { restartsFor } from '#features/limits/model/change.ts';
 import { WRITTEN } from '#features/limits/model/written.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
-import { createFormDraft } from '#renderer/state/form-draft.ts';
+import { createFormDraft } from '#renderer/state/form-draft.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
@@ -39,9 +39,9 @@ export function LimitsSettings() {
 }
 
 function Editor({ state }: { state: LabLimits }) {
-  const [draft, setDraft] = useLimitsDraft();
   const [remarks, setRemarks] = useState<string[]>([]);
   const write = useRestart('limits.write');
+  const { draft, setDraft, conflict } = useLimitsDraft(state.values, write.isBusy);
   const { texts, origin } = draft ?? { texts: writeLimits(state.values), origin: BY_HAND };
   const { limits, problems } = parseLimits(texts);
   const edit = (name: LimitName, text: string) => setDraft({ texts: { ...texts, [name]: text }, origin: BY_HAND });
@@ -100,12 +100,13 @@ function Editor({ state }: { state: LabLimits }) {
           </Note>
         ))}
         {write.question}
+        {conflict}
         {write.error && draft && <ErrorNote error={write.error} />}
         <div className="line">
           <Button
             variant="primary"
             busy={write.isBusy}
-            isDisabled={!draft || problems.length > 0}
+            isDisabled={!draft || problems.length > 0 || conflict !== null}
             onPress={() => void save()}
           >
             Save limits
@@ -125,9 +126,7 @@ function Editor({ state }: { state: LabLimits }) {
           >
             Clear all
           </Button>
-          {restartsFor(state.values, limits) && (
-            <span className="text-2 fs-12">The nodes restart one by one for this.</span>
-          )}
+          {restartsFor(state.values, limits) && <span className="text-2 fs-12">The nodes restart for this.</span>}
         </div>
       </div>
     </div>

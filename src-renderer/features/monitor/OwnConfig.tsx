@@ -3,7 +3,7 @@ import type { ErrorData } from '#basics/errors/errors.ts';
 import { completeServerOptions } from '#features/cluster/model/server-config/complete.ts';
 import { useRestart } from '#renderer/features/lab-state/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
-import { createFormDraft } from '#renderer/state/form-draft.ts';
+import { createFormDraft } from '#renderer/state/form-draft.tsx';
 import { announce } from '#renderer/ui/announcer.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { CodeEditor } from '#renderer/ui/code-editor/CodeEditor.tsx';
@@ -17,8 +17,8 @@ const useConfigDraft = createFormDraft<string>('Your configuration of the nodes'
 /** The editor for the lines that the user adds to the configuration of every node. */
 export function OwnConfig() {
   const kept = useTopic('lab.ownConfig', null);
-  const [edited, setEdited] = useConfigDraft();
   const write = useRestart('lab.writeOwnConfig');
+  const { draft: edited, setDraft: setEdited, conflict } = useConfigDraft(kept, write.isBusy);
   const text = edited ?? kept ?? '';
   const isChanged = edited !== null && edited !== kept;
   const problems = useMemo(() => problemsOf(write.error, text), [write.error, text]);
@@ -26,7 +26,7 @@ export function OwnConfig() {
     const done = await write.call({ text });
     if (!done) return;
     setEdited(null);
-    const applied = done.how === 'reloaded' ? 'They read it while they ran.' : 'They were restarted one by one.';
+    const applied = done.how === 'reloaded' ? 'They read it while they ran.' : 'They were restarted.';
     const how = done.exposed === null ? applied : `${applied} ${done.exposed}`;
     toast({ tone: 'plain', title: 'All nodes use your configuration', text: how });
     announce(`All nodes use your configuration. ${how}`);
@@ -50,9 +50,15 @@ export function OwnConfig() {
         problems={problems}
       />
       {write.question}
+      {isChanged && conflict}
       {write.error && <ErrorNote error={write.error} />}
       <div className="line">
-        <Button variant="primary" busy={write.isBusy} isDisabled={!isChanged} onPress={() => void apply()}>
+        <Button
+          variant="primary"
+          busy={write.isBusy}
+          isDisabled={!isChanged || conflict !== null}
+          onPress={() => void apply()}
+        >
           Check and use
         </Button>
         <Button isDisabled={!isChanged || write.isBusy} onPress={() => setEdited(null)}>

@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useState } from 'react';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
 import { streamError } from '#features/stream/model/errors.ts';
@@ -9,7 +9,7 @@ import { createDraft } from '../draft-store.ts';
 
 /**
  * Holds the form's draft for editing an existing stream or consumer. The draft starts as the configuration on the
- * server, and follows other clients' changes to fields that the user has not edited. `reload` tries again if it could not
+ * server, and follows other clients' changes. `reload` tries again if it could not
  * be read. `merged` reads it again, and puts the edits on top.
  *
  * @param first the step that the form begins with
@@ -31,35 +31,40 @@ export function useEdit<K extends 'stream.get' | 'consumer.get', Step extends st
     'stream.configVersion',
     'stream' in input ? { name: input.stream, consumer: input.name } : { name: input.name, consumer: null },
   );
+  /** Returns an error too, if somebody has given an edited field another value. The draft then has both values. */
+  const putEditsOn = (now: OutputOf<K>) => {
+    const { config, clashes } = rebased(useDraft.getState(), now.config);
+    useDraft.setState({ config, base: now.config });
+    const clash = clashes.length === 0 ? null : streamError('changed-meanwhile', { what: input.name, fields: clashes });
+    return { config, clash };
+  };
+  const follow = useEffectEvent((found: OutputOf<K>) => {
+    setDetail(found);
+    const { hasBegun, base, begin } = useDraft.getState();
+    if (!hasBegun) {
+      setError(null);
+      begin({ config: found.config, base: found.config });
+    } else if (!isBusy && !sameValue(base, found.config)) {
+      const { clash } = putEditsOn(found);
+      if (clash) setError(clash.toData());
+    }
+  });
   useEffect(() => {
     let isWanted = true;
     host.call(read, JSON.parse(key) as InputOf<K>).then(
-      (found) => {
-        if (!isWanted) return;
-        setDetail(found);
-        const draft = useDraft.getState();
-        if (!draft.hasBegun) {
-          setError(null);
-          draft.begin({ config: found.config, base: found.config });
-        } else if (!sameValue(draft.base, found.config)) {
-          const { config, clashes } = rebased(draft, found.config);
-          // After a clash the old base stays, so that `merged` finds and reports it.
-          if (clashes.length === 0) useDraft.setState({ config, base: found.config });
-        }
-      },
+      (found) => isWanted && follow(found),
       (thrown: unknown) => isWanted && !useDraft.getState().hasBegun && setError(toErrorData(thrown, read)),
     );
     return () => {
       isWanted = false;
     };
   }, [host, read, key, useDraft, reads, version, setError]);
-  /** @throws JetlabError `changed-meanwhile` if somebody has given an edited field another value. The draft then has both */
+  /** @throws JetlabError `changed-meanwhile` */
   const merged = async (): Promise<{ now: OutputOf<K>; config: Config }> => {
     const now: OutputOf<K> = await host.call(read, input);
-    const { config, clashes } = rebased(useDraft.getState(), now.config);
     setDetail(now);
-    useDraft.setState({ config, base: now.config });
-    if (clashes.length > 0) throw streamError('changed-meanwhile', { what: input.name, fields: clashes });
+    const { config, clash } = putEditsOn(now);
+    if (clash) throw clash;
     return { now, config };
   };
   return { useDraft, detail, merged, isBusy, error, run, reload: () => setReads(reads + 1) };
