@@ -88,10 +88,11 @@ class Following {
       if (this.#isClosed) return;
       this.#ended = new EndedKeys({
         account: this.#parts.account,
-        bucketInfo: bucketInfo,
+        bucketInfo,
+        pattern: this.#query.pattern,
         listener: {
           before: (revision) => this.#emit({ kind: 'ended', before: revision }),
-          ended: (message) => this.#add(message, bucketInfo.prefix.length, 'expired'),
+          ended: (subject, revision) => this.#end(subject.slice(bucketInfo.prefix.length), revision),
         },
       });
       this.#reader = new OrderedReader({
@@ -102,7 +103,7 @@ class Following {
         headersOnly: true,
         onMessage: (message) => {
           this.#ended?.saw(message);
-          this.#add(message, bucketInfo.prefix.length, operationOf(message.headers));
+          this.#add(message, bucketInfo.prefix.length);
         },
         onOpen: ({ pending, node, how, reason }) => {
           this.#isScanned = false;
@@ -110,7 +111,10 @@ class Following {
             this.#emit({ kind: 'resumed', reason });
             if (this.#isListed) return;
           }
-          if (how === 'anew') this.#isListed = false;
+          if (how === 'anew') {
+            this.#isListed = false;
+            this.#ended?.clear();
+          }
           this.#pending = pending;
           this.#emit({ kind: 'begin', pending, node, via: 'consumer', anew: how === 'anew' });
           if (pending === 0) this.#finish();
@@ -126,12 +130,12 @@ class Following {
     }
   }
 
-  #add(message: ReadMessage, prefixLength: number, operation: KvOperation): void {
+  #add(message: ReadMessage, prefixLength: number): void {
     const key = message.subject.slice(prefixLength);
     if (!this.#isListed) this.#pending = message.pending;
     if (this.#query.contains === '' || key.includes(this.#query.contains)) {
       const size = Number(message.headers?.get('Nats-Msg-Size') ?? 0);
-      this.#rows.add(key, message.seq, message.time, size, operation);
+      this.#rows.add(key, message.seq, message.time, size, operationOf(message.headers));
       if (this.#isListed) this.#changes += 1;
       else this.#listed += 1;
     }
@@ -139,6 +143,14 @@ class Following {
     const bound = this.#isListed || this.#listed > FIRST_ROWS ? LISTING_ROWS : FIRST_ROWS;
     if (this.#rows.count >= bound) this.#flush();
     else this.#timer ??= setTimeout(() => this.#flush(), this.#isListed ? LIVE_MS : LISTING_MS);
+  }
+
+  #end(key: string, revision: number): void {
+    if (!key.includes(this.#query.contains)) return;
+    this.#rows.add(key, revision, Date.now(), 0, 'expired');
+    if (this.#isListed) this.#changes += 1;
+    if (this.#rows.count >= LISTING_ROWS) this.#flush();
+    else this.#timer ??= setTimeout(() => this.#flush(), LIVE_MS);
   }
 
   #finish(): void {

@@ -191,6 +191,37 @@ test.concurrent('tells of keys that end without a marker: by the TTL of the buck
   expect(seen.keys.get('stays')).toBe('p');
 });
 
+test.concurrent.for(['>', 'a.*'])(
+  'the keys %s follow purges of single subjects among other writes',
+  async (pattern) => {
+    const bucket = pattern === '>' ? 'thinned' : 'thinned-part';
+    const kv = await at.bucket(bucket);
+    const { streams } = await jetstreamManager(at.app);
+    for (const key of ['a.first', 'a.1', 'a.2', 'a.3', 'b.1']) await kv.put(key, 'x');
+    await kv.delete('a.3');
+    const { items } = at.lab.feed('kv.keys', { bucket, pattern });
+    const live = () => {
+      const rows = items.flatMap((item) =>
+        item.kind === 'rows' ? item.keys.map((key, i) => [key, item.operations[i]] as const) : [],
+      );
+      return [...new Map(rows)].flatMap(([key, operation]) => (operation === 'p' ? key : [])).toSorted();
+    };
+    const agrees = async () => {
+      const stored = (await Array.fromAsync(await kv.keys(pattern))).toSorted();
+      await until('the feed has the keys of the bucket', () => String(live()) === String(stored), { lastSeen: live });
+    };
+    await agrees();
+
+    for (const key of ['a.1', 'a.3', 'a.2']) {
+      await streams.purge(`KV_${bucket}`, { filter: `$KV.${bucket}.${key}` });
+      await kv.put(`${key}-next`, 'x');
+      await agrees();
+    }
+
+    expect(live().filter((key) => key.startsWith('a.'))).toEqual(['a.1-next', 'a.2-next', 'a.3-next', 'a.first']);
+  },
+);
+
 test.concurrent('the server raises a TTL to the marker TTL in a bucket with history', async () => {
   await at.bucket('raised', { markerTtl: 4e9, history: 2 });
   const sentAt = Date.now();
