@@ -19,6 +19,10 @@ const catalogue = {
     message: `${d.name} in ${d.bucket} is damaged: ${d.reason}.`,
     help: 'Upload the object again. Jetlab deleted the incomplete download.',
   }),
+  'object-purged': (d: { bucket: string; name: string }) => ({
+    message: `Jetlab cannot restore ${d.name}: ${d.bucket} no longer has its chunks.`,
+    help: 'The bucket was purged, or its TTL has removed them. Upload the object again.',
+  }),
   'object-link-broken': (d: { name: string; target: string; reason: string }) => ({
     message: `${d.name} is a link to ${d.target}, and Jetlab cannot read that: ${d.reason}.`,
     help: 'Create the link again, or restore its target.',

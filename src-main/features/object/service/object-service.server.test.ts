@@ -185,6 +185,19 @@ test('deletes the chunks of a removed object for good', async () => {
   expect(await core.call('object.orphans', { bucket: 'other' })).toEqual([]);
 });
 
+test('a deleted object whose chunks were purged is not restored', async () => {
+  const { revision, nuid } = await put('other', 'purged.txt', Buffer.from('words'));
+  const { id } = await core.call('object.remove', { bucket: 'other', name: 'purged.txt', revision });
+  const purge = JSON.stringify({ filter: `$O.other.C.${nuid}` });
+  await (await core.connect()).request('$JS.API.STREAM.PURGE.OBJ_other', purge, { timeout: 20_000 });
+
+  await expect(core.call('object.undoRemove', { id })).rejects.toMatchObject({ code: 'object-purged' });
+
+  await expect(core.call('object.get', { bucket: 'other', name: 'purged.txt' })).rejects.toMatchObject({
+    code: 'object-not-found',
+  });
+});
+
 test('renaming keeps the bytes, and an old revision is refused', async () => {
   const entry = await put('other', 'draft.txt', Buffer.from('words'));
   const change = { bucket: 'other', description: '', headers: {}, metadata: { by: 'me' } };

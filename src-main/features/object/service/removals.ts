@@ -4,6 +4,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import { objectError } from '../model/errors.ts';
 import type { ObjectEntry, RemovedObject } from '../model/object.ts';
+import { countChunks } from './read-chunks.ts';
 import { removeOrphaned } from './remove-chunks.ts';
 import { OBJECT_REMOVALS_KEY } from './store-keys.ts';
 import { writeDeleted, writeEntry } from './write-name.ts';
@@ -54,9 +55,17 @@ export class Removals {
     return removed;
   }
 
-  /** Undoes a removal by writing the object's meta message again. Fails if another object has taken the name. */
+  /**
+   * Undoes a removal by writing the object's meta message again. Fails if another object has taken the name,
+   * or if its chunks are gone.
+   */
   undo(id: string): Promise<ObjectEntry> {
-    return this.#settle(id, ({ bucket, entry }) => writeEntry(this.#account(), bucket, entry, 0, null, entry.subject));
+    return this.#settle(id, async ({ bucket, entry }) => {
+      const { name, nuid, chunks, subject } = entry;
+      if (chunks > 0 && (await countChunks(this.#account(), bucket, nuid)) < chunks)
+        throw objectError('object-purged', { bucket, name });
+      return writeEntry(this.#account(), bucket, entry, 0, null, subject);
+    });
   }
 
   /** Deletes the chunks of a removed object now, so that the removal can no longer be undone. */
