@@ -16,11 +16,12 @@ const ACCESSIBILITY = '**/{accessibility,dialogs}.spec.ts';
 const LECTURES = '**/{lecture,lectures,presenter}.spec.ts';
 /** These specs write the pictures of the manual. */
 const PICTURES = '**/pictures.spec.ts';
+const REPORT = process.env['JETLAB_TEST_REPORT'] ?? 'test-results/e2e.json';
 
 export default defineConfig({
   testDir: 'e2e/specs',
-  // Playwright empties this folder when it starts, so other test suites must keep their reports outside the folder.
-  outputDir: 'test-results/e2e',
+  // Playwright empties this folder when it starts, so each suite has its own.
+  outputDir: REPORT.replace(/\.json$/, ''),
   // More workers than cores, because each test has its own lab and ports, and mostly waits for the lab.
   workers: 1 + Math.max(2, availableParallelism()),
   fullyParallel: true,
@@ -30,7 +31,7 @@ export default defineConfig({
   // split.
   timeout: 600_000,
   expect: { timeout: 90_000 },
-  reporter: [['line'], ['json', { outputFile: process.env['JETLAB_TEST_REPORT'] ?? 'test-results/e2e.json' }]],
+  reporter: [['line'], ['json', { outputFile: REPORT }]],
   use: {
     // Shorter than the test timeout, so that a failure names the unreachable control.
     actionTimeout: 90_000,

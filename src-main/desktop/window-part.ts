@@ -39,6 +39,7 @@ export class WindowPart {
   readonly #app: AppOfWindow;
   readonly #value: Cell<WindowValue>;
   readonly #opened: Opened[] = [];
+  #openedSoFar = 0;
 
   constructor(window: BrowserWindow, shared: AppOfWindow, onReport: (report: PageReport) => void) {
     this.#window = window;
@@ -72,11 +73,12 @@ export class WindowPart {
 
   refresh(): void {
     const needsLab = this.#opened.some(({ kind }) => kind !== 'action');
-    this.#value.set({ ...this.#app.state, opened: this.#opened.length, needsLab });
+    this.#value.set({ ...this.#app.state, opened: this.#opened.length === 0 ? 0 : this.#openedSoFar, needsLab });
   }
 
   open(what: Opened): void {
     this.#opened.push(what);
+    this.#openedSoFar += 1;
     this.refresh();
   }
 

@@ -73,7 +73,7 @@ export const window = {
         endsCluster: z.boolean(),
         /** Whether the app opens when the user logs in; `null` if it cannot do that on this system. */
         opensAtLogin: z.boolean().nullable(),
-        /** The number of files and links that the user has opened and that the page has not taken yet. */
+        /** The serial number of the last file, link or menu action that the page has not taken yet; 0 if none waits. */
         opened: z.number().int(),
         /** Whether one of those needs the window to show the lab. */
         needsLab: z.boolean(),
