@@ -140,7 +140,7 @@ test('a listener is on loopback unless its host is written, and then each start 
   const audit = async () => (await lab.run('audit')).out;
 
   const bare = await lab.shell(`echo 'mqtt { port: ${port} }' | jetlab config -`);
-  expect(bare.out).toBe('All nodes were restarted one by one, and use it now.\n');
+  expect(bare.out).toBe('All nodes were restarted, and use it now.\n');
   expect((await lab.run('config', '--node', 'n1')).out).toContain(`mqtt { host: "127.0.0.1", port: ${port} }`);
   expect(await audit()).not.toContain('Other machines');
 

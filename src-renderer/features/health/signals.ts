@@ -38,7 +38,7 @@ export function signalsOf({ streams, consumers, groups, nodes }: Lists): Signal[
     {
       label: 'Redelivered',
       title: 'Messages that a consumer delivered again and that still have no ack',
-      ...ofConsumers(consumers, 'num_redelivered', 'None waits for an ack'),
+      ...ofConsumers(consumers, 'num_redelivered', 'No redelivery waits'),
     },
     {
       label: 'Replica lag',

@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { nodesOf } from '#broker/cluster/lab/model/lab-shape.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
 import { useTopic } from '#renderer/host/index.ts';
@@ -26,10 +27,14 @@ const WORDS: Record<string, string> = {
 export function ResizeDialog({ choice, onClose }: { choice: ShapeChoice; onClose: () => void }) {
   const resize = useRestart('lab.resize');
   const work = useTopic('labState.work', null);
-  const streams = useTopic('stream.list', null) ?? [];
+  const listed = useTopic('stream.list', null)?.length ?? 0;
+  // The list empties and fills again while the lab changes.
+  const [confirmed, setConfirmed] = useState(0);
+  const streams = resize.isBusy ? confirmed : listed;
   const { name, label, shape } = choice;
   const nodes = counted(nodesOf(shape).length, 'node');
   const run = async () => {
+    setConfirmed(listed);
     const done = await resize.call({ size: shape });
     if (!done) return;
     const text = [`${(done.tookMs / 1_000).toFixed(1)} s.`, ...describeResized(done)].join(' ');
@@ -51,9 +56,9 @@ export function ResizeDialog({ choice, onClose }: { choice: ShapeChoice; onClose
     >
       <p>{WORDS[name]}</p>
       <p>
-        {streams.length === 0
+        {streams === 0
           ? `Jetlab starts ${nodes} with empty storage.`
-          : `Jetlab copies ${counted(streams.length, 'stream')} with their consumers, starts ${nodes} with empty storage, and puts them back.`}{' '}
+          : `Jetlab copies ${counted(streams, 'stream')} with their consumers, starts ${nodes} with empty storage, and puts them back.`}{' '}
         The earlier lab stays as a saved state. Applications lose their connections for some seconds; what they publish
         in the meantime does not move.
       </p>

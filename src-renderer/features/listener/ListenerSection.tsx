@@ -52,7 +52,7 @@ export function ListenerSection({ state, name, text, opened, closed, field }: Li
         <p>{text}</p>
         {restarts && (
           <p className={styles.restart} role="status">
-            {write.isBusy ? 'The nodes restart one by one…' : 'A change restarts the nodes one by one.'}
+            {write.isBusy ? 'The nodes restart…' : 'A change restarts the nodes.'}
           </p>
         )}
       </header>

@@ -47,7 +47,9 @@ export function ChangeStatus({ operation, box }: ChangeStatusProps) {
       ) : (
         <p className={`${styles.verdict} text-${kind}`}>
           <Icon name={VERDICT_ICONS[kind]} size={14} />
-          <span className="ellipsis">{text}</span>
+          <span className="ellipsis" title={text}>
+            {text}
+          </span>
         </p>
       )}
     </section>

@@ -46,7 +46,7 @@ export function configCommand(config: Command, cli: () => Cli): void {
           );
           const words = {
             reloaded: 'All nodes use it now.',
-            restarted: 'All nodes were restarted one by one, and use it now.',
+            restarted: 'All nodes were restarted, and use it now.',
           };
           cli().out.answer(done, (style) => [
             words[done.how],

@@ -425,3 +425,26 @@ test('list, health and diagnosis agree on what a consumer gave up', async () => 
   expect((await why('fails')).map(({ cause }) => cause)).toContainEqual(gaveUp);
   expect((await why('well')).map(({ code }) => code)).toEqual(['consumer.caught-up']);
 });
+
+test('names the subscriber as the reason why a deliver subject cannot change, and counts who loses by a purge', async () => {
+  const { streams, consumers } = await jetstreamManager(app);
+  await streams.add({ name: 'PUSHED', subjects: ['pushed'] });
+  await consumers.add('PUSHED', { durable_name: 'pull', ack_policy: 'explicit' });
+  await consumers.add('PUSHED', { durable_name: 'push', ack_policy: 'explicit', deliver_subject: 'to.old' });
+  const subscription = app.subscribe('to.old');
+  await store('pushed', 'x');
+  await until('the subscriber has the message', () => subscription.getReceived() === 1);
+  const { config, revision } = await lab.call('consumer.get', { stream: 'PUSHED', name: 'push' });
+
+  const update = lab.call('consumer.update', {
+    stream: 'PUSHED',
+    config: { ...config, deliver_subject: 'to.new' },
+    revision,
+  });
+
+  await expect(update).rejects.toThrow('still subscribes to the deliver subject of push');
+  await until('both consumers are counted', async () => {
+    const { unprocessed } = await lab.call('stream.losses', { name: 'PUSHED', what: { kind: 'purge', purge: {} } });
+    return unprocessed?.others === 1;
+  });
+});

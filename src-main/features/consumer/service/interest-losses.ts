@@ -50,7 +50,8 @@ export async function interestLosses(
   );
   const kept: KeepingStream = { retention, lastSeq: state.last_seq, keepers: interested };
   const fate = fateAfter(kept, change);
-  const points = [...turningPoints(kept, change), state.last_seq];
+  // A range before the first message is empty, also if there is no time to count it.
+  const points = [...turningPoints(kept, change).filter((seq) => seq >= state.first_seq), state.last_seq];
   const until = performance.now() + WITHIN_MS;
   const found = { least: 0, most: 0, subjects: new Set<string>() };
   const add = (subject: string, what: Fate, min: number, max: number): void => {

@@ -2,5 +2,5 @@
 export const WRITTEN = {
   kept: 'The change applies from the next start of the lab.',
   reloaded: 'The running nodes have reloaded their limits.',
-  restarted: 'The running nodes were restarted one by one.',
+  restarted: 'The running nodes were restarted.',
 };

@@ -22,7 +22,7 @@ const HOW = {
   unchanged: ['Nothing has changed.'],
   kept: ['The lab uses it from its next start.'],
   reloaded: [],
-  restarted: ['The nodes were restarted one by one.'],
+  restarted: ['The nodes were restarted.'],
 };
 
 export function listenersCommand(listeners: Command, cli: () => Cli): void {
@@ -40,7 +40,7 @@ export function listenersCommand(listeners: Command, cli: () => Cli): void {
   const open = listeners.command('open').description('open a listener');
   open
     .command('websocket')
-    .description('let browser apps connect; the nodes restart one by one')
+    .description('let browser apps connect; the nodes restart')
     .option(
       '--origin <origin...>',
       `all origins whose pages may connect; ${LOCALHOST} is every page of this computer`,
@@ -52,7 +52,7 @@ export function listenersCommand(listeners: Command, cli: () => Cli): void {
     );
   open
     .command('mqtt')
-    .description('let MQTT clients connect; the nodes restart one by one')
+    .description('let MQTT clients connect; the nodes restart')
     .option(...CONFIRM_STOP)
     .action(({ confirm }: Options) => write('mqtt', () => true, confirm));
   open

@@ -116,8 +116,8 @@ export const Losses = z.object({
   /** Size of the whole stream, even if only a part is deleted, because the server does not report sizes by subject. */
   bytes: z.number().nullable(),
   consumers: z.number().int().nullable(),
-  /** The consumer with the most unprocessed messages (`num_pending + num_ack_pending`), and that count. */
-  unprocessed: z.object({ consumer: z.string(), messages: z.number() }).nullable(),
+  /** The consumer with the most unprocessed messages (`num_pending + num_ack_pending`), and how many others have some. */
+  unprocessed: z.object({ consumer: z.string(), messages: z.number(), others: z.number() }).nullable(),
   /** What a deletion does to the mirrors of the stream and to the streams that source it, in sentences. */
   copies: z.array(z.string()),
   undo: Undo,

@@ -91,6 +91,12 @@ async function write(
   const answer = await account.api
     .createConsumer(stream, name, body, { request, stream, consumer: name, timeoutMs: TIMEOUT_MS })
     .catch(async (refusal: unknown) => {
+      // The server answers an update with "name already in use" if a client still subscribes to the old subject.
+      if (action === 'update' && isJetlabError(refusal, 'consumer-exists'))
+        throw commandError('not-allowed', {
+          reason: `a client still subscribes to the deliver subject of ${name} (${refusal.details.serverCode})`,
+          wayOut: 'Stop that client, then change the subject.',
+        });
       if (!isJetlabError(refusal, 'invalid-config')) throw refusal;
       const { config: own } = await readStream(account, stream);
       throw explained(refusal, checkConsumerConfig(config, { stream: own, existing: [] }));

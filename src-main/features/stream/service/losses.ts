@@ -34,8 +34,9 @@ export function lostMessages(
 
 /** Returns the consumer with the most unprocessed messages, and their number. */
 export function maxUnprocessed(consumers: readonly ConsumerSummary[]): Losses['unprocessed'] {
-  const [most] = consumers
+  const [most, ...others] = consumers
     .map(({ name, figures }) => ({ consumer: name, messages: figures.num_pending + figures.num_ack_pending }))
+    .filter(({ messages }) => messages > 0)
     .toSorted((a, b) => b.messages - a.messages);
-  return most === undefined || most.messages === 0 ? null : most;
+  return most === undefined ? null : { ...most, others: others.length };
 }

@@ -1,8 +1,10 @@
+import { useEffect, useEffectEvent } from 'react';
 import type { PointName } from '#features/cluster/model/points.ts';
 import { describeReadBack } from '#features/load/model/read-back.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { startNode } from '#renderer/actions/lab/index.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
+import { isLoadActive } from '#renderer/state/load.ts';
 import { Slot } from '#renderer/state/slots.tsx';
 import { useTimeline } from '#renderer/state/timeline.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
@@ -27,6 +29,9 @@ function Guide({ begunAt, stream }: { begunAt: number; stream: string }) {
     (event) => event.kind === 'leader.elected' && event.group === group?.id,
   );
   const step = failoverStep(begunAt, { group, faults, load, elections });
+  // The guide outlasts a restart of its load, but must not return with an unrelated load much later.
+  const leave = useEffectEvent(() => load !== undefined && !isLoadActive(load) && close());
+  useEffect(() => () => void leave(), []);
   if (step === null || load?.at !== 'running' || load.plan.stream !== stream) return null;
   return (
     <div className={styles.guide} role="status" aria-label="Failover guide">
@@ -44,12 +49,7 @@ function Guide({ begunAt, stream }: { begunAt: number; stream: string }) {
           <Slot name="failover.more" />
         </>
       )}
-      <IconButton
-        icon="close"
-        label="Close the guide"
-        size="sm"
-        onPress={() => useFailover.setState({ begun: null })}
-      />
+      <IconButton icon="close" label="Close the guide" size="sm" onPress={close} />
     </div>
   );
 }
@@ -64,6 +64,7 @@ function ReadBack() {
   return answer.missing > 0 ? <b className="text-down">{words}</b> : words;
 }
 
+const close = () => useFailover.setState({ begun: null });
 const ignore = () => undefined;
 
 function wordsOf(step: FailoverStep, stream: string): string {

@@ -29,7 +29,7 @@ export function LossesView({ losses, purges }: LossesViewProps) {
             {isPart
               ? `${counted(unprocessed.messages, 'message')} of the stream`
               : `${count(unprocessed.messages)} of them`}
-            .
+            {unprocessed.others > 0 && `, and some wait for ${counted(unprocessed.others, 'other consumer')}`}.
           </>
         )}
       </p>

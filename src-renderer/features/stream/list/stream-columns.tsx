@@ -21,17 +21,18 @@ export function formatRetention(retention: string): string {
   return retentionLabels[retention] ?? retention;
 }
 
-/** Wraps the getter of a stream's figure, so that it returns `null` if no server has reported the stream's figures. */
-function figure(read: (stream: StreamSummary) => number) {
-  return (stream: StreamSummary): number | null => (stream.untold ? null : read(stream));
-}
-
 /** Formats a maximum age, such as "7 d" or "no limit". */
 export function formatAge(maxAge: number): string {
   return formatDuration(nanosFromWire(maxAge));
 }
 
 export function streamColumns(groups: readonly RaftGroup[] | undefined): Column<StreamSummary>[] {
+  /** The last figures of a stream in memory say nothing once all its nodes are down. */
+  const isUnknown = (stream: StreamSummary): boolean =>
+    stream.untold === true ||
+    (stream.stale && stream.storage === 'memory' && replicasOf(stream, groups).every(({ role }) => role === 'down'));
+  const figure = (read: (stream: StreamSummary) => number) => (stream: StreamSummary) =>
+    isUnknown(stream) ? null : read(stream);
   return [
     {
       id: 'name',

@@ -3,8 +3,8 @@ import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
-import { SNAPSHOTS, streamPath } from '#renderer/state/paths.ts';
-import { navigateLater } from '#renderer/state/route.ts';
+import { assetPath, SNAPSHOTS } from '#renderer/state/paths.ts';
+import { navigate, navigateLater } from '#renderer/state/route.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
@@ -53,7 +53,7 @@ export async function restoreSnapshot(host: HostClient, id: string): Promise<voi
   }
   const back = await host.call('snapshot.undo', { id, as: null, replace: false });
   toastRestored(back);
-  go(streamPath(back.stream));
+  go(assetPath({ kind: 'stream', stream: back.stream }));
 }
 
 async function undo(host: HostClient, id: string): Promise<void> {
