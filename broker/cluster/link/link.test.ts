@@ -1,4 +1,5 @@
 import * as fc from 'fast-check';
+import { generate } from 'mqtt-packet';
 import { expect, test } from 'vitest';
 import { dial, TcpTarget, unusedPort } from '#broker/testing/tcp.ts';
 import { until } from '#broker/testing/until.ts';
@@ -118,4 +119,23 @@ test('refuses a port that another program uses', async () => {
   const opening = Link.open({ id: 'n1-n2', kind: 'route', listenPort: holder.port, targetPort: 1 });
 
   await expect(opening).rejects.toMatchObject({ code: 'port-in-use', details: { port: holder.port } });
+});
+
+test('an MQTT client counts as connected only when the server has answered it', async () => {
+  await using target = await TcpTarget.listen();
+  const names: (string | null)[] = [];
+  await using link = await openTestLink({ targetPort: target.port }, { onClient: (_, { name }) => names.push(name) });
+  const port = await unusedPort();
+  const ports = [{ protocol: 'mqtt', host: '127.0.0.1', port, targetPort: target.port }] as const;
+  await link.setListeners({ ports, origins: [], logins: null });
+  using sensor = await dial(port);
+
+  sensor.socket.write(generate({ cmd: 'connect', protocolVersion: 4, clientId: 'sensor' }));
+  const server = await target.peer();
+  await server.waitFor('sensor');
+  expect(names).toEqual([]);
+
+  server.socket.write(generate({ cmd: 'connack', returnCode: 0, sessionPresent: false }));
+  await sensor.waitForLength(4);
+  expect(names).toEqual(['sensor']);
 });

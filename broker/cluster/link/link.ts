@@ -26,7 +26,10 @@ export interface LinkOptions {
   timeouts?: DialTimeouts;
   /** The bandwidth limits that this link shares with other links. */
   lines?: Buckets;
-  /** Called when a client has sent CONNECT, before its first byte passes. Only for client links. */
+  /**
+   * Called when a client has sent CONNECT, before its first byte passes; for an MQTT client, when the server has
+   * answered. Only for client links.
+   */
   onClient?: (connection: Connection, connectInfo: ConnectInfo) => void;
   /** Called when a client is refused, or speaks the wrong protocol. Only for client links. */
   onRefusal?: (refusal: Refusal) => void;
@@ -172,9 +175,12 @@ export class Link {
     const entry: Entry = { protocol, address: from.startsWith('127.') ? null : localAddress };
     const isPlain = protocol === 'nats' && entry.address === null;
     const timeout = entry.address === null ? undefined : setTimeout(() => connection.reset(), LOGIN_TIMEOUT_MS);
+    // A server leaves an MQTT client without an answer while the stream of its sessions has no leader.
+    let unanswered: ConnectInfo | null = null;
     const admitted = (client: ConnectInfo): void => {
       clearTimeout(timeout);
-      this.#options.onClient(connection, client);
+      if (protocol === 'mqtt') unanswered = client;
+      else this.#options.onClient(connection, client);
     };
     const report = (reason: string): void => this.#options.onRefusal({ protocol, from, reason });
     const refused = ({ reason, answer }: Refused): void => {
@@ -191,6 +197,9 @@ export class Link {
       events: {
         bytes: (direction, count) => {
           this.#bytes[direction] += count;
+          if (unanswered === null || direction === 'up') return;
+          this.#options.onClient(connection, unanswered);
+          unanswered = null;
         },
         refused: () => {
           this.#refused++;

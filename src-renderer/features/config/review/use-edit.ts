@@ -9,8 +9,8 @@ import { createDraft } from '../draft-store.ts';
 
 /**
  * Holds the form's draft for editing an existing stream or consumer. The draft starts as the configuration on the
- * server, and follows other clients' changes. `reload` tries again if it could not
- * be read. `merged` reads it again, and puts the edits on top.
+ * server, and follows other clients' changes. `reload` tries again if it could not be read. `merged` reads it again,
+ * and puts the edits on top.
  *
  * @param first the step that the form begins with
  */
