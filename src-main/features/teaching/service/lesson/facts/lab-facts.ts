@@ -145,11 +145,13 @@ export class LabFacts {
     for (const stop of this.#stops) stop();
   }
 
-  async #keyFacts({ bucket, key }: { bucket: string; key: string }): Promise<KeyFacts> {
+  async #keyFacts({ bucket, key }: { bucket: string; key: string }, retries = 2): Promise<KeyFacts> {
     const { host } = this.#sources;
     const { revisions } = await host.call('kv.history', { bucket, key, from: 'leader' });
     const newest = revisions[0];
     const { entry } = await host.call('kv.get', { bucket, key, from: 'leader' });
+    // A write between the two reads would give the new value with the old number of revisions.
+    if (entry?.revision !== newest?.revision && retries > 0) return this.#keyFacts({ bucket, key }, retries - 1);
     const isThere = entry !== null && entry.operation === 'put';
     const value = isThere ? Buffer.from(entry.value, 'base64').toString('utf8').slice(0, 2_000) : null;
     return { bucket, key, value, revision: newest?.revision ?? 0, revisions: revisions.length };
