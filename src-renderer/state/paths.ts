@@ -94,12 +94,16 @@ export function assetPath(asset: Asset): string {
       return callsPath(asset.program);
     case 'consumer':
       return consumerPath(asset.stream, asset.consumer);
-    case 'stream': {
-      const [, store, bucket = ''] = /^(KV|OBJ)_(.+)$/.exec(asset.stream) ?? [];
-      if (store === undefined) return streamPath(asset.stream, 'overview');
-      return store === 'KV' ? kvPath(bucket) : `/objects/${encodeURIComponent(bucket)}`;
-    }
+    case 'stream':
+      return streamOrBucketPath(asset.stream, 'overview');
   }
+}
+
+/** Like `streamPath`, but the stream of a bucket leads to that bucket. */
+export function streamOrBucketPath(stream: string, tab?: string): string {
+  const [, store, bucket = ''] = /^(KV|OBJ)_(.+)$/.exec(stream) ?? [];
+  if (store === undefined) return streamPath(stream, tab);
+  return store === 'KV' ? kvPath(bucket) : `/objects/${encodeURIComponent(bucket)}`;
 }
 
 /** The path of the screen with the logs of the chosen Raft group. */

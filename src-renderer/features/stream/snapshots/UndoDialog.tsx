@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import type { Snapshot } from '#features/stream/model/snapshot.ts';
 import { useTopic, useWork, type HostClient } from '#renderer/host/index.ts';
-import { assetPath } from '#renderer/state/paths.ts';
+import { streamOrBucketPath } from '#renderer/state/paths.ts';
 import { navigateLater } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
@@ -43,7 +43,7 @@ export function UndoDialog({ snapshot, isTaken, copies, host, onClose }: UndoDia
       const back = await host.call('snapshot.undo', { id, as: way === 'as' ? name : null, replace: replaces });
       toastRestored(back);
       onClose();
-      go(assetPath({ kind: 'stream', stream: back.stream }));
+      go(streamOrBucketPath(back.stream));
     });
   return (
     <Dialog

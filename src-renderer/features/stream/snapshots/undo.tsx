@@ -3,7 +3,7 @@ import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { whenTopic } from '#platform/protocol/when-topic.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
-import { assetPath, SNAPSHOTS } from '#renderer/state/paths.ts';
+import { SNAPSHOTS, streamOrBucketPath } from '#renderer/state/paths.ts';
 import { navigate, navigateLater } from '#renderer/state/route.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
@@ -53,7 +53,7 @@ export async function restoreSnapshot(host: HostClient, id: string): Promise<voi
   }
   const back = await host.call('snapshot.undo', { id, as: null, replace: false });
   toastRestored(back);
-  go(assetPath({ kind: 'stream', stream: back.stream }));
+  go(streamOrBucketPath(back.stream));
 }
 
 async function undo(host: HostClient, id: string): Promise<void> {
