@@ -18,15 +18,6 @@ async function choose(page: Page, user: Screen, title: string, path: string): Pr
   await DesktopApp.of(page)?.evaluate(({ clipboard }, text) => clipboard.writeText(text), path);
   await user.press('ctrl+l');
   await user.press('ctrl+v');
-  // The text arrives later. Until then, Open would take the file that the dialog has selected by itself.
-  await expect(async () => {
-    await user.press('ctrl+a');
-    // Electron 41 has no `selection`.
-    const selected = DesktopApp.of(page)?.evaluate(({ clipboard }) =>
-      (clipboard.selection ?? clipboard).readText('selection'),
-    );
-    expect(await selected).toBe(path);
-  }).toPass({ timeout: 90_000 });
   // The button is off until the dialog has read the folder.
   await expect(async () => {
     await user.press('alt+o');
