@@ -21,8 +21,7 @@ function Mark({ finding: { severity, cause, about } }: { finding: HealthFinding 
   const { icon, tone } = SEVERITIES[severity];
   return (
     <IconButton
-      // On a node, the sign of a critical finding would read as "offline".
-      icon={about.kind === 'node' && icon === 'down' ? 'warn' : icon}
+      icon={icon}
       label={cause}
       size="sm"
       iconSize={14}

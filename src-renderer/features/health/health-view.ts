@@ -8,7 +8,7 @@ type Severity = HealthFinding['severity'];
 
 /** How a severity looks everywhere: colour, icon and word. */
 export const SEVERITIES: Record<Severity, { tone: 'down' | 'late' | 'plain'; icon: IconName; word: string }> = {
-  critical: { tone: 'down', icon: 'down', word: 'Critical' },
+  critical: { tone: 'down', icon: 'error', word: 'Critical' },
   warning: { tone: 'late', icon: 'warn', word: 'Warning' },
   info: { tone: 'plain', icon: 'info', word: 'Good to know' },
 };
