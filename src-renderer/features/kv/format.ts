@@ -10,9 +10,9 @@ export const operationLabels: Record<KvOperation, string> = {
 };
 
 /** The label for each one-letter operation code in the host's key rows. */
-export const letterLabels: Record<string, string> = { p: 'put', d: 'del', g: 'purge', x: 'expired' };
+export const letterLabels: Record<string, string> = { p: 'put', d: 'del', g: 'purge', x: 'expired', n: 'gone' };
 
-export const goneLabels: Record<string, string> = { d: 'deleted', g: 'purged', x: 'expired' };
+export const goneLabels: Record<string, string> = { d: 'deleted', g: 'purged', x: 'expired', n: 'gone' };
 
 export function formatTtl(nanos: number): string {
   return nanos === 0 ? 'none' : formatDuration(nanosFromWire(nanos));

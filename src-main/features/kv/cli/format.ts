@@ -9,7 +9,7 @@ import { ttlText } from '#features/message/model/ttl.ts';
 import { formatWritten } from '../model/format-written.ts';
 import type { KvBucketSummary } from '../model/kv-bucket.ts';
 import type { KvImportPlan, KvJob } from '../model/kv-bulk.ts';
-import type { KvOperation } from '../model/kv-entry.ts';
+import type { KeyState } from '../model/kv-entry.ts';
 
 export interface KeyLine {
   key: string;
@@ -17,7 +17,7 @@ export interface KeyLine {
   /** Milliseconds since the epoch. */
   time: number;
   size: number;
-  operation: KvOperation;
+  operation: KeyState;
 }
 
 /**

@@ -288,7 +288,7 @@ function* linesOf(item: Extract<ItemOf<'kv.keys'>, { kind: 'rows' }>): Generator
   }
 }
 
-const OPERATIONS: Record<string, KeyLine['operation']> = { p: 'put', d: 'delete', g: 'purge', x: 'expired' };
+const OPERATIONS: Record<string, KeyLine['operation']> = { p: 'put', d: 'delete', g: 'purge', x: 'expired', n: 'gone' };
 
 function asText(bytes: Buffer): string | null {
   try {

@@ -14,7 +14,7 @@ interface Listener {
   /** All keys with a lower newest revision are gone. */
   before(revision: number): void;
   /** The key of this subject is gone. `revision` was its newest. */
-  ended(subject: string, revision: number): void;
+  ended(subject: string, revision: number, state: 'expired' | 'gone'): void;
 }
 
 /**
@@ -108,7 +108,7 @@ export class EndedKeys {
       this.#expiring.delete(subject);
       if (last !== null) continue;
       if (this.#known?.delete(subject)) count += 1;
-      this.#notify.ended(subject, expiring.revision);
+      this.#notify.ended(subject, expiring.revision, 'expired');
     }
     return count;
   }
@@ -122,7 +122,7 @@ export class EndedKeys {
       if (counts.has(subject) || Math.abs(revision) > last) continue;
       this.#known?.delete(subject);
       this.#expiring.delete(subject);
-      if (revision > 0) this.#notify.ended(subject, revision);
+      if (revision > 0) this.#notify.ended(subject, revision, 'gone');
     }
   }
 }

@@ -6,7 +6,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
 import { kvError } from '../model/errors.ts';
-import type { KvKeysItem, KvOperation } from '../model/kv-entry.ts';
+import type { KeyState, KvKeysItem } from '../model/kv-entry.ts';
 import { checkKeyPattern } from '../model/kv-key.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { EndedKeys } from './ended-keys.ts';
@@ -92,7 +92,7 @@ class Following {
         pattern: this.#query.pattern,
         listener: {
           before: (revision) => this.#emit({ kind: 'ended', before: revision }),
-          ended: (subject, revision) => this.#end(subject.slice(bucketInfo.prefix.length), revision),
+          ended: (subject, revision, state) => this.#end(subject.slice(bucketInfo.prefix.length), revision, state),
         },
       });
       this.#reader = new OrderedReader({
@@ -145,9 +145,9 @@ class Following {
     else this.#timer ??= setTimeout(() => this.#flush(), this.#isListed ? LIVE_MS : LISTING_MS);
   }
 
-  #end(key: string, revision: number): void {
+  #end(key: string, revision: number, state: KeyState): void {
     if (!key.includes(this.#query.contains)) return;
-    this.#rows.add(key, revision, Date.now(), 0, 'expired');
+    this.#rows.add(key, revision, Date.now(), 0, state);
     if (this.#isListed) this.#changes += 1;
     if (this.#rows.count >= LISTING_ROWS) this.#flush();
     else this.#timer ??= setTimeout(() => this.#flush(), LIVE_MS);
@@ -231,7 +231,7 @@ class Following {
   }
 }
 
-const LETTERS: Record<KvOperation, string> = { put: 'p', delete: 'd', purge: 'g', expired: 'x' };
+const LETTERS: Record<KeyState, string> = { put: 'p', delete: 'd', purge: 'g', expired: 'x', gone: 'n' };
 
 class RowBatch {
   readonly keys: string[] = [];
@@ -244,7 +244,7 @@ class RowBatch {
     return this.keys.length;
   }
 
-  add(key: string, revision: number, time: number, size: number, operation: KvOperation): void {
+  add(key: string, revision: number, time: number, size: number, operation: KeyState): void {
     this.keys.push(key);
     this.revisions.push(revision);
     this.times.push(time);

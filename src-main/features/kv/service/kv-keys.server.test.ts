@@ -219,6 +219,8 @@ test.concurrent.for(['>', 'a.*'])(
     }
 
     expect(live().filter((key) => key.startsWith('a.'))).toEqual(['a.1-next', 'a.2-next', 'a.3-next', 'a.first']);
+    const last = items.filter((item) => item.kind === 'rows').findLast(({ keys }) => keys.includes('a.2'));
+    expect(last?.operations[last.keys.lastIndexOf('a.2')], 'gone, not expired').toBe('n');
   },
 );
 

@@ -175,12 +175,12 @@ export class KeyStore {
     }
   }
 
-  /** Marks every live key whose revision is below `before` as expired. */
+  /** Marks every live key whose revision is below `before` as gone. */
   #end(before: number): void {
     const { table, tree } = this;
     for (let id = 0; id < table.count; id += 1) {
       if (!table.isLive(id) || table.revisionOf(id) >= before) continue;
-      table.expire(id);
+      table.markGone(id);
       tree.turned(id, false);
     }
   }

@@ -36,7 +36,7 @@ export class KeyTable {
     return this.#sizes[id] ?? 0;
   }
 
-  /** Returns the key's latest operation as a letter: `p` for put, `d` for delete, `g` for purge, `x` for expired. */
+  /** Returns the key's latest operation as a letter: `p` put, `d` delete, `g` purge, `x` expired, `n` gone. */
   operationOf(id: number): string {
     return String.fromCharCode(this.#operations[id] ?? PUT);
   }
@@ -69,8 +69,8 @@ export class KeyTable {
     if (changedAt > 0) this.#changedAt[id] = changedAt;
   }
 
-  expire(id: number): void {
-    this.#operations[id] = EXPIRED;
+  markGone(id: number): void {
+    this.#operations[id] = GONE;
   }
 
   #grow(): void {
@@ -84,7 +84,7 @@ export class KeyTable {
 }
 
 const PUT = 'p'.charCodeAt(0);
-const EXPIRED = 'x'.charCodeAt(0);
+const GONE = 'n'.charCodeAt(0);
 
 function grown<T extends Float64Array | Uint32Array | Uint8Array>(old: T, next: T): T {
   next.set(old);
