@@ -102,6 +102,29 @@ test('a stopped service has the age of its oldest message, and no time from befo
   await play.until('new times', ({ times }) => times.stages[0]?.stalledMs === null && times.ways.length > 0);
 });
 
+test.for(['api', 'first', 'second'])('no time from end to end is shown while %s is stopped', async (service) => {
+  const play = await PlayedLab.start(
+    lab,
+    `version: 1
+name: core
+services: [{ name: first, handles: [{ input: a.in, publishes: [b.out] }] }]
+subjects:
+  - { subject: a.in, rate: 20, publishers: [api], subscribers: [first] }
+  - { subject: b.out, subscribers: [second] }
+`,
+  );
+  await play.until('a time from end to end', ({ times }) => times.ways.length > 0);
+
+  await play.set(service, { isRunning: false });
+
+  await play.until('no time from end to end', ({ times }) => times.ways.length === 0);
+  const timed = play.status.times.stages.filter(({ waitMs }) => waitMs !== null).map((stage) => stage.service);
+  expect(timed).not.toContain('second');
+  if (service === 'second') expect(timed).toEqual(['first']);
+  await play.set(service, { isRunning: true });
+  await play.until('new times', ({ times }) => times.ways.length > 0);
+});
+
 test('requests to a stopped replier are not called lost messages', async () => {
   const play = await PlayedLab.start(
     lab,

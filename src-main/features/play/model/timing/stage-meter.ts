@@ -16,6 +16,8 @@ type Trend = Pick<Stage, 'backlog' | 'arrivingPerSecond' | 'handledPerSecond' | 
 export class StageMeter {
   readonly waits = new SpreadMeter();
   readonly works = new SpreadMeter();
+  /** All that its messages have passed before; see `Origin`. */
+  readonly passed = new Set<string>();
   /** How many messages the instances work on now. */
   inWork = 0;
   /** The time that the instances have spent on attempts, and how many messages they have finished with. */

@@ -20,17 +20,12 @@ export interface Attempt {
   hasHandler: boolean;
 }
 
-interface Stall {
-  since: number;
-  /** The key of the publication that has caused the oldest waiting message. */
-  first: string | undefined;
-}
-
 class WayMeter {
   readonly totals = new SpreadMeter();
   readonly waits = new SpreadMeter();
   readonly works = new SpreadMeter();
   readonly waitsAt = new Map<string, number>();
+  readonly passed = new Set<string>();
   isChain = false;
 }
 
@@ -57,7 +52,7 @@ export class Timings {
   originOf(id: number, { origin, expectedAt }: Waiting): Origin | null {
     const first = origin === null ? this.#ledger.publicationOf(id) : undefined;
     return first?.isCaused === false
-      ? { first, firstId: id, since: expectedAt, workMs: 0, longest: null, awaitedBy: [] }
+      ? { first, firstId: id, since: expectedAt, workMs: 0, passed: [first.key], longest: null, awaitedBy: [] }
       : origin;
   }
 
@@ -67,7 +62,8 @@ export class Timings {
     const ms = startedAt - sentAt;
     const longest = ms > (origin.longest?.ms ?? -Infinity) ? { row: line.line.key, ms } : origin.longest;
     const awaitedBy = isAwaited ? [...origin.awaitedBy, line.line.key] : [];
-    return { ...origin, workMs: origin.workMs + now - startedAt, longest, awaitedBy };
+    const passed = origin.passed.includes(line.line.key) ? origin.passed : [...origin.passed, line.line.key];
+    return { ...origin, workMs: origin.workMs + now - startedAt, passed, longest, awaitedBy };
   }
 
   /**
@@ -80,6 +76,7 @@ export class Timings {
     const stage = this.stageOf(line);
     stage.waits.add(startedAt - sentAt, now);
     stage.works.add(now - startedAt, now);
+    for (const key of origin?.passed ?? []) stage.passed.add(key);
     if (origin !== null && isOverdue(origin, now)) this.#late.add(origin.firstId);
     for (const row of origin?.awaitedBy ?? []) {
       const waiting = this.#ledger.lines.get(row);
@@ -89,13 +86,14 @@ export class Timings {
     const end = isLast && origin?.awaitedBy.length === 0 ? this.originAfter(attempt, now) : null;
     if (end === null) return;
 
-    const { first, since, workMs, longest } = end;
+    const { first, since, workMs, passed, longest } = end;
     const ways = this.#ways.get(first.key) ?? new Map<string, WayMeter>();
     const way = ways.get(service) ?? new WayMeter();
     this.#ways.set(first.key, ways.set(service, way));
     way.totals.add(now - since, now);
     way.waits.add(now - since - workMs, now);
     way.works.add(workMs, now);
+    for (const key of passed) way.passed.add(key);
     way.isChain ||= attempt.hasHandler || origin?.longest !== null;
     if (longest !== null) way.waitsAt.set(longest.row, (way.waitsAt.get(longest.row) ?? 0) + 1);
   }
@@ -119,47 +117,60 @@ export class Timings {
     const isWhole = endedAt !== null;
     const stalls = new Map(isWhole ? [] : this.#readLines.flatMap((line) => this.#stallOf(line, now)));
     const byService = Map.groupBy(this.#readLines, ({ line }) => line.readers[0] ?? '');
+    const halted = new Set(isWhole ? [] : [...stalls.keys().map(({ line }) => line.key), ...this.#stopped(knobsOf)]);
+    // Times without new messages are still true of a slow publisher, but not behind one that is halted.
+    const isOld = (times: SpreadMeter, passed: ReadonlySet<string>) =>
+      now - times.lastAt > STALL_MS && !passed.isDisjointFrom(halted);
+    const isIdle = (tracked: LineLedger) =>
+      halted.has(tracked.line.key) || isOld(this.stageOf(tracked).works, this.stageOf(tracked).passed);
     const stages = [...byService].flatMap(([service, lines]) => {
       const knobs = knobsOf(service);
       const instancesNeeded =
-        lines.some((line) => stalls.has(line)) || (!isWhole && knobs?.isRunning === false)
-          ? null
-          : this.#instancesFor(lines, knobs);
+        lines.some(({ line }) => halted.has(line.key)) || lines.every(isIdle) ? null : this.#instancesFor(lines, knobs);
       return lines.map((tracked): Stage => {
         const { key: row, through, subjects, consumer } = tracked.line;
         const { waits, works, trend } = this.stageOf(tracked);
-        const stall = stalls.get(tracked);
+        const stalledAt = stalls.get(tracked);
         return {
           row,
           service,
           through,
           consumer: consumer ? `${consumer.stream}/${consumer.plannedName}` : null,
           subjects,
-          waitMs: stall ? null : waits.read(isWhole),
-          workMs: stall ? null : works.read(isWhole),
-          stalledMs: stall ? Math.round(now - stall.since) : null,
+          waitMs: isIdle(tracked) ? null : waits.read(isWhole),
+          workMs: isIdle(tracked) ? null : works.read(isWhole),
+          stalledMs: stalledAt === undefined ? null : Math.round(now - stalledAt),
           ...trend,
           instances: knobs?.instances ?? 1,
           instancesNeeded,
         };
       });
     });
-    return { stages, ways: this.#readWays(isWhole, [...stalls.values()], now), limits: this.#readLimits(endedAt) };
+    const ways = this.#readWays(isWhole, ({ totals, passed }) => isOld(totals, passed));
+    return { stages, ways, limits: this.#readLimits(endedAt) };
+  }
+
+  /** The keys of the publications and rows of stopped services. Over core NATS nothing waits, so nothing stalls. */
+  #stopped(knobsOf: (service: string) => Knobs | undefined): string[] {
+    const owned = [
+      ...this.#ledger.publications.records.map(({ publication }) => publication),
+      ...this.#readLines.map(({ line }) => ({ key: line.key, service: line.readers[0] })),
+    ];
+    return owned.filter(({ service }) => knobsOf(service ?? '')?.isRunning === false).map(({ key }) => key);
   }
 
   get #readLines(): LineLedger[] {
     return [...this.#ledger.lines.values()].filter(({ isRemoved, line }) => !isRemoved && line.readers.length > 0);
   }
 
-  #stallOf(line: LineLedger, now: number): [LineLedger, Stall][] {
+  /** The line with the time of its oldest message, if it has stalled. */
+  #stallOf(line: LineLedger, now: number): [LineLedger, number][] {
     const [oldest] = line.waiting;
     const { inWork, works } = this.stageOf(line);
     // The ledger does not see when a user's program begins its work.
     if (oldest === undefined || inWork > 0 || line.hasOwnReader) return [];
     const since = oldest[1].expectedAt;
-    return now - Math.max(since, works.lastAt) < STALL_MS
-      ? []
-      : [[line, { since, first: this.originOf(...oldest)?.first.key }]];
+    return now - Math.max(since, works.lastAt) < STALL_MS ? [] : [[line, since]];
   }
 
   #instancesFor(lines: readonly LineLedger[], knobs: Knobs | undefined): number | null {
@@ -178,19 +189,11 @@ export class Timings {
     return room <= 0 ? null : Math.max(1, Math.ceil((shared / room) * (1 - TOLERANCE)));
   }
 
-  /** Leaves out the ways on which nothing has arrived since one of their messages got stuck. */
-  #readWays(isWhole: boolean, stalls: readonly Stall[], now: number): Way[] {
+  #readWays(isWhole: boolean, isOld: (way: WayMeter) => boolean): Way[] {
     const ways = this.#ledger.publications.records.flatMap(({ publication: { key, name: subject, service: from } }) =>
-      [...(this.#ways.get(key) ?? [])].flatMap(([to, { totals, waits, works, waitsAt, isChain }]): Way[] => {
-        if (
-          stalls.some(
-            ({ first, since }) =>
-              first === key &&
-              totals.lastAt < since + Number(totals.read(false)?.p99) &&
-              now - totals.lastAt > STALL_MS,
-          )
-        )
-          return [];
+      [...(this.#ways.get(key) ?? [])].flatMap(([to, way]): Way[] => {
+        if (isOld(way)) return [];
+        const { totals, waits, works, waitsAt, isChain } = way;
         const [totalMs, waitMs, workMs] = [totals.read(isWhole), waits.read(isWhole), works.read(isWhole)];
         const row = [...waitsAt].toSorted(([, a], [, b]) => b - a)[0]?.[0] ?? '';
         return totalMs && waitMs && workMs
