@@ -32,7 +32,7 @@ export function PlayStrip() {
         return (
           <span key={name} className={styles.node} role="group" aria-label={`Node ${name}`}>
             <Plate name={name} size="sm" role={isDown ? 'down' : undefined} />
-            {state.at !== 'ready' && <Chip kind={isDown ? 'down' : 'late'}>{isDown ? 'down' : state.at}</Chip>}
+            {state.at !== 'ready' && !isDown && <Chip kind="late">{state.at}</Chip>}
             {isDown ? (
               <ActionButton key="start" action={startNode} {...button} />
             ) : (
