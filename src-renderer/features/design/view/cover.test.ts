@@ -33,6 +33,15 @@ test('shows the stream that stores a subject, and the consumers that receive it'
   });
 });
 
+test('lists a service that reads through a consumer of another name only as that consumer', () => {
+  const services = [{ name: 'archive', reads: ['ORDERS/all'] }];
+  const subject = { subject: 'orders.{region}.{id}.paid', subscribers: ['archive', 'billing', 'ticker'] };
+
+  const listed = factsOfSubject(subject, coverSource({ streams, consumers, services, placeholders: [] }), null);
+
+  expect(listed.consumers).toEqual(['billing', 'all', 'ticker']);
+});
+
 test('reports a subject that two streams store as an overlap', () => {
   expect(facts('orders.{region}.{id}.cancelled')).toMatchObject({
     captured: 'overlap',

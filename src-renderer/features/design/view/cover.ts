@@ -11,6 +11,7 @@ import {
 } from '#features/design/model/document.ts';
 import { Coverage, type Capture } from '#features/design/model/match/coverage.ts';
 import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
+import { consumerReaders } from '#features/design/model/system/consumer-readers.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { Lane, RowFacts, Take } from '../map/map-facts.ts';
 
@@ -18,15 +19,17 @@ import type { Lane, RowFacts, Take } from '../map/map-facts.ts';
 export interface CoverSource {
   streams: readonly PlannedStream[];
   consumers: readonly PlannedConsumer[];
+  services: Design['services'];
   coverage: Coverage;
   /** The index of each stream's column on the subject map. */
   laneOf: ReadonlyMap<string, number>;
 }
 
-export function coverSource(design: Pick<Design, 'streams' | 'consumers' | 'placeholders'>): CoverSource {
+export function coverSource(design: Pick<Design, 'streams' | 'consumers' | 'services' | 'placeholders'>): CoverSource {
   return {
     streams: design.streams,
     consumers: design.consumers,
+    services: design.services,
     coverage: new Coverage(design),
     laneOf: new Map(design.streams.map((stream, i) => [stream.name, i])),
   };
@@ -53,11 +56,14 @@ export function factsOfSubject(subject: PlannedSubject, source: CoverSource, rat
   const declared =
     subject.durability === undefined ? null : subject.durability === 'loss-critical' ? 'critical' : 'tolerant';
   const consumers = consumersOf(toPattern(subject.subject), source, cover.lanes);
+  const subscribers = new Set(subject.subscribers?.map(subscriberName));
+  const readers = new Set(consumers.map(consumerReaders(source.services ?? [], subscribers)));
   return {
     ...cover,
     declared,
     verdict: verdictOf(declared, cover.captured),
-    consumers: [...new Set([...consumers, ...(subject.subscribers ?? []).map(subscriberName)])],
+    // A service that reads one of the consumers is no further receiver.
+    consumers: [...new Set([...consumers.map(consumerName), ...subscribers.difference(readers)])],
     rate,
   };
 }
@@ -82,7 +88,7 @@ export function factsOfBranch(
     ...cover,
     declared,
     verdict: cover.captured === 'overlap' ? 'down' : 'fits',
-    consumers: consumersOf(pattern, source, cover.lanes),
+    consumers: consumersOf(pattern, source, cover.lanes).map(consumerName),
     rate,
   };
 }
@@ -115,12 +121,11 @@ function capturesOfPattern(pattern: string, streams: readonly PlannedStream[]): 
   });
 }
 
-function consumersOf(pattern: string, source: CoverSource, lanes: RowFacts['lanes']): string[] {
-  return source.consumers.flatMap((consumer) => {
-    if (!lanes[source.laneOf.get(consumer.stream) ?? -1]) return [];
+function consumersOf(pattern: string, source: CoverSource, lanes: RowFacts['lanes']): PlannedConsumer[] {
+  return source.consumers.filter((consumer) => {
+    if (!lanes[source.laneOf.get(consumer.stream) ?? -1]) return false;
     const filters = consumerFilters(consumer);
-    const takes = filters.length === 0 || filters.some((filter) => subjectsCollide(toPattern(filter), pattern));
-    return takes ? [consumerName(consumer)] : [];
+    return filters.length === 0 || filters.some((filter) => subjectsCollide(toPattern(filter), pattern));
   });
 }
 

@@ -101,6 +101,7 @@ function sameCover(a: Design, b: Design): boolean {
   return (
     a.streams === b.streams &&
     a.consumers === b.consumers &&
+    a.services === b.services &&
     a.placeholders === b.placeholders &&
     a.mappings === b.mappings
   );
