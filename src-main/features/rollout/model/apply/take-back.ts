@@ -10,6 +10,7 @@ import {
 } from '#features/design/model/document.ts';
 import { isRelay, relayFromNow } from '../rename/relay.ts';
 import type { ApplyStep } from './apply-plan.ts';
+import { endedSubjects, formatEnded } from './ended-subjects.ts';
 import { undoneConsumer, undoneStream } from './undo-fields.ts';
 
 type Assets = Pick<Design, 'streams' | 'consumers' | 'mappings' | 'roles'>;
@@ -129,6 +130,15 @@ export function takenSince({ before, created }: Touched, live: LiveAssets): stri
       .filter((other) => !before.streams.some((stream) => stream.name === other.name))
       .filter((other) => streamSubjects(other).some((a) => streamSubjects(stream).some((b) => subjectsCollide(a, b))))
       .map((other) => `${other.name} now stores subjects that ${stream.name} had.`),
+  );
+}
+
+/** Returns a sentence for each subject that a stream stores now, and none after the plan of `takeBackPlan`. */
+export function endedByTakeBack({ design, remove }: ReturnType<typeof takeBackPlan>, live: LiveAssets): string[] {
+  const changed = new Set(design.streams.map(({ name }) => name));
+  const kept = live.streams.filter(({ name }) => !changed.has(name) && !remove.has(`stream:${name}`));
+  return endedSubjects({ ...design, streams: [...design.streams, ...kept] }, compareWithLive(design, live)).map(
+    (ended) => `After this, no stream stores ${formatEnded(ended)}.`,
   );
 }
 

@@ -8,7 +8,7 @@ import { applied } from '../../contract/applied.ts';
 import type { Applied, AppliedRecord, TakeBackPlan } from '../../model/applied.ts';
 import type { ApplyStep } from '../../model/apply/apply-plan.ts';
 import { formatRestore } from '../../model/apply/restore-text.ts';
-import { changedSince, takeBackPlan, takenSince } from '../../model/apply/take-back.ts';
+import { changedSince, endedByTakeBack, takeBackPlan, takenSince } from '../../model/apply/take-back.ts';
 import { isRelay } from '../../model/rename/relay.ts';
 import type { ApplyReport } from '../../model/reports.ts';
 import type { KeptRenames } from '../rename/kept-renames.ts';
@@ -111,6 +111,8 @@ export class TakeBackService {
       }),
       remarks: [
         ...(relays.length > 0 ? ['Subscribers of the old name can miss messages for a moment.'] : []),
+        // A phase of a rename keeps its messages by a mapping.
+        ...(phase === null ? endedByTakeBack({ ...target, design }, live) : []),
         ...changedSince(record.touched, live).map((what) => `Changed since then: ${what}.`),
         ...takenSince(record.touched, live),
         ...lost.map(([stream]) => {

@@ -90,6 +90,10 @@ test('an undo takes back the fields and subjects of its apply, and keeps what an
     expect(await core.call('design.apply', { design: { text } })).toMatchObject({ outcome: 'applied' });
     await streams.update('U', { subjects: [...applied, ...added], ...config(theirs, 2) });
 
+    const { remarks } = await core.call('applied.plan', { id: lastApplied() });
+    expect(remarks.filter((remark) => remark.includes('no stream stores'))).toEqual(
+      applied.includes('u.ours') ? ['After this, no stream stores u.ours.'] : [],
+    );
     expect(await core.call('applied.takeBack', { id: lastApplied() })).toMatchObject({ outcome: 'applied' });
 
     const now = (await streams.info('U')).config;
