@@ -75,7 +75,7 @@ function trafficLines(watch: TrafficWatch, report: TrafficReport, hasFields: boo
       formatBytes(row.size),
       row.form ?? '',
       row.publishers.join(', ') || 'not known',
-      report.knowsSubscribers ? row.subscribers.join(', ') : 'not known',
+      report.knowsSubscribers ? row.subscribers.join(', ') || 'none with a name' : 'not known',
     ]),
   );
   const [head = '', ...body] = rows;
