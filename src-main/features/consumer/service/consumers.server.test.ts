@@ -426,10 +426,9 @@ test('list, health and diagnosis agree on what a consumer gave up', async () => 
   expect((await why('well')).map(({ code }) => code)).toEqual(['consumer.caught-up']);
 });
 
-test('names the subscriber as the reason why a deliver subject cannot change, and counts who loses by a purge', async () => {
+test('names the subscriber as the reason why a deliver subject cannot change', async () => {
   const { streams, consumers } = await jetstreamManager(app);
   await streams.add({ name: 'PUSHED', subjects: ['pushed'] });
-  await consumers.add('PUSHED', { durable_name: 'pull', ack_policy: 'explicit' });
   await consumers.add('PUSHED', { durable_name: 'push', ack_policy: 'explicit', deliver_subject: 'to.old' });
   const subscription = app.subscribe('to.old');
   await store('pushed', 'x');
@@ -443,8 +442,4 @@ test('names the subscriber as the reason why a deliver subject cannot change, an
   });
 
   await expect(update).rejects.toThrow('still subscribes to the deliver subject of push');
-  await until('both consumers are counted', async () => {
-    const { unprocessed } = await lab.call('stream.losses', { name: 'PUSHED', what: { kind: 'purge', purge: {} } });
-    return unprocessed?.others === 1;
-  });
 });

@@ -110,6 +110,18 @@ describe('a purge', () => {
     for (const { snapshot } of [purged, removed]) await lab.call('snapshot.forget', { id: snapshot ?? '' });
   });
 
+  test('counts each consumer that has not acked the messages', async () => {
+    await create({ name: 'UNREAD', subjects: ['unread'], num_replicas: 1 });
+    for (const durable_name of ['first', 'second'])
+      await lab.call('consumer.create', { stream: 'UNREAD', config: { durable_name, ack_policy: 'explicit' } });
+    await publish(() => 'unread', 1);
+
+    await until('both consumers are counted', async () => {
+      const { unprocessed } = await lab.call('stream.losses', { name: 'UNREAD', what: { kind: 'purge', purge: {} } });
+      return unprocessed?.others === 1;
+    });
+  });
+
   test('whose snapshot is damaged keeps the present messages when its undo fails', async () => {
     await create({ name: 'TORN', subjects: ['torn'] });
     await publish(() => 'torn', 30);
