@@ -159,6 +159,7 @@ export class Tap {
   }
 
   #fromServer(frame: Frame, canChange: boolean): FrameAction {
+    if (canChange && this.repeatStage.isActive && this.repeatStage.holds(frame)) return 'drop';
     const call = this.reader.received(frame);
     if (call === null && this.repeatStage.isActive) this.repeatStage.fromServer(frame);
     if (call === null) return 'pass';

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { OTHER_CLIENTS, PRESENT_CLIENT, type Driver } from '#broker/observe/call/testing/drivers.ts';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
+import { reachableUrl } from '#features/cluster/model/client-urls.ts';
 import { workersOn, type How } from './testing/workers.ts';
 
 const ACK_WAIT_MS = 1_500;
@@ -80,6 +81,40 @@ describe.skipIf(process.platform === 'win32').each([PRESENT_CLIENT, ...OTHER_CLI
       expectOwn(workers.sequences().slice(6)).toEqual(SIX.map((seq) => seq + 6));
     },
   );
+});
+
+test.for([
+  [1, 1],
+  [2, 1],
+  [3, 3],
+] as const)('a fetch of %i with %i repeats loses no new message', async ([batch, repeats]) => {
+  await using workers = await workersOn(lab, node(), 'fetch', LONG_MS);
+  const url = reachableUrl(await lab.waitForLab('a snapshot', () => true));
+  await using client = await connect({ servers: url.split(','), name: workers.name });
+  const consumer = await jetstream(client).consumers.get(workers.name, 'work');
+  async function fetch(max_messages: number, work?: Promise<void>): Promise<number[]> {
+    return Array.fromAsync(await consumer.fetch({ max_messages, expires: 30_000 }), async (message) => {
+      await work;
+      await message.ackAck();
+      return message.seq;
+    });
+  }
+  await workers.publish(1);
+  await fetch(1);
+
+  const work = Promise.withResolvers<void>();
+  const filled = fetch(batch, work.promise);
+  await until('the server has the pull', async () => (await workers.info()).num_waiting === 1);
+  for (let i = 0; i < repeats; i += 1) await again(workers.name, 1);
+  await workers.publish(4);
+  await until('the server has filled the pull', async () => (await workers.info()).num_ack_pending === batch);
+  work.resolve();
+
+  const expected = [...Array<number>(repeats).fill(1), 2, 3, 4, 5];
+  expect(await filled).toEqual(expected.splice(0, batch));
+  for (const sequence of expected) expect(await fetch(1)).toEqual([sequence]);
+  await until('all is acked', async () => (await workers.info()).ack_floor.stream_seq === 5);
+  expect((await workers.info()).delivered.consumer_seq).toBe(5);
 });
 
 test.skipIf(process.platform === 'win32')('without the mode, a stopped worker gets its messages again', async () => {
