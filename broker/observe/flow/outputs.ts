@@ -66,7 +66,7 @@ export function describeOutput(
   const counted = groups.reduce((sum, [, own]) => sum + own.length, 0);
   const parts = groups.map(([input, own]) => {
     const share = own.length / counted;
-    const perInput = perInputOf(calls.length * share, input.calls, verb === 'requests');
+    const perInput = perInputOf(calls.length * share, input.calls, verb === 'requests', now);
     return {
       service: input.service,
       output: part(share, { input: input.input, tie: describeTie(own[0]?.tie as Tie), perInput }),
@@ -94,9 +94,11 @@ function evenlyFrom(calls: readonly CallRecord[]): readonly CallRecord[] {
 }
 
 /** As in a design, requests count for each attempt, and all else for each attempt that succeeds. */
-function perInputOf(outputs: number, inputs: readonly CallRecord[], areRequests: boolean): number {
-  const open = inputs.filter(({ outcome }) => outcome === 'waiting').length;
-  const done = Math.max(1, inputs.length - open - (areRequests ? 0 : inputs.filter(hasFailed).length));
+function perInputOf(outputs: number, inputs: readonly CallRecord[], areRequests: boolean, now: number): number {
+  // The log goes on while it is read. An input that has ended since then can have outputs that were not counted.
+  const ended = inputs.filter(({ outcome, endedAt }) => outcome !== 'waiting' && (endedAt ?? 0) <= now);
+  const open = inputs.length - ended.length;
+  const done = Math.max(1, ended.length - (areRequests ? 0 : ended.filter(hasFailed).length));
   const whole = Math.max(1, Math.round(outputs / (done + open / 2)));
   // A message that is still in the program may or may not have caused its outputs yet.
   const isWhole = outputs >= 0.97 * whole * done && outputs <= 1.03 * whole * (done + open);

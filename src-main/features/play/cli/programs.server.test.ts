@@ -47,7 +47,7 @@ test('programs become a design that plays as they run, and that holds them', asy
   const sent = Object.fromEntries(balance.map((row) => [row.readers[0] ?? 'status', Number(row.sent)]));
   const { payments: orders = 0, pricing } = sent;
   expect(orders).toBeGreaterThan(10);
-  expect(sent).toEqual({ payments: orders, pricing, shipping: orders, status: orders, mailer: orders });
+  expect(sent, text).toEqual({ payments: orders, pricing, shipping: orders, status: orders, mailer: orders });
   // As in the programs, a declined order asks again.
   expect(pricing).toBeGreaterThanOrEqual(orders);
 
