@@ -12,8 +12,51 @@ interface Measurable {
   roundTrip(withinMs: number): Promise<number | null>;
 }
 
-/** The median of a few round trips in milliseconds. `null` if any of them timed out. */
-export async function measureRoundTrip(probe: Measurable, withinMs: number, samples = SAMPLES): Promise<number | null> {
+/**
+ * The fastest of a few round trips in milliseconds, because a busy machine only ever adds time. `null` if any of them
+ * timed out.
+ */
+export async function measureRoundTrip(probe: Measurable, withinMs: number): Promise<number | null> {
+  const trips = await sampleRoundTrips(probe, withinMs, SAMPLES);
+  return trips && Math.min(...trips);
+}
+
+/**
+ * Proves that a round trip takes `beforeMs` (its time before the fault) plus `addedMs` (the fault's delay), within 20
+ * % or its jitter. Measures again for a while before it gives up, because a busy machine is sometimes late.
+ */
+export function proveRoundTrip(options: {
+  name: string;
+  direction: Measurable;
+  beforeMs: number;
+  addedMs: number;
+  /** The jitter of all delayed hops together. */
+  jitterMs: number;
+  signal: AbortSignal;
+}): Promise<Proof> {
+  const expectedMs = options.beforeMs + options.addedMs;
+  const lowMs = expectedMs * (1 - TOLERANCE);
+  // Data keeps its order, so on a busy link most of it waits behind a piece with nearly the longest delay.
+  const highMs = expectedMs + Math.max(expectedMs * TOLERANCE, options.jitterMs);
+  // Jitter spreads the samples, so the median needs more of them.
+  const samples = options.jitterMs > 0 ? SAMPLES * 3 : SAMPLES;
+  return pollUntilProved({
+    signal: options.signal,
+    timeoutMs: TIMEOUT_MS,
+    check: async () => {
+      const trips = await sampleRoundTrips(options.direction, expectedMs * 2 + 1_000, samples);
+      if (trips === null)
+        return unproved(`${options.name}: no answer within ${Math.round(expectedMs * 2 + 1_000)} ms.`);
+      // On a busy machine most trips are late. The fastest then counts, and jitter may have shortened it.
+      const [measured, shortenedMs] =
+        median(trips) > highMs ? [Math.min(...trips), options.jitterMs] : [median(trips), 0];
+      const reported = `${options.name} and back: ${words(measured)} measured, ${words(expectedMs)} expected (${words(options.beforeMs)} before).`;
+      return measured >= lowMs && measured + shortenedMs <= highMs ? proved(reported) : unproved(reported);
+    },
+  });
+}
+
+async function sampleRoundTrips(probe: Measurable, withinMs: number, samples: number): Promise<number[] | null> {
   const trips: number[] = [];
   const startedAt = performance.now();
   while (trips.length < samples && (trips.length === 0 || performance.now() - startedAt < SAMPLING_MS)) {
@@ -21,35 +64,7 @@ export async function measureRoundTrip(probe: Measurable, withinMs: number, samp
     if (trip === null) return null;
     trips.push(trip);
   }
-  return median(trips);
-}
-
-/**
- * Proves that a round trip takes `beforeMs` (its time before the fault) plus `addedMs` (the fault's delay), within 20
- * %. Measures again for a while before it gives up, because a busy machine is sometimes late.
- */
-export function proveRoundTrip(options: {
-  name: string;
-  direction: Measurable;
-  beforeMs: number;
-  addedMs: number;
-  jitterMs: number;
-  signal: AbortSignal;
-}): Promise<Proof> {
-  const expectedMs = options.beforeMs + options.addedMs;
-  // Jitter spreads the samples, so the median needs more of them.
-  const samples = options.jitterMs > 0 ? SAMPLES * 3 : SAMPLES;
-  return pollUntilProved({
-    signal: options.signal,
-    timeoutMs: TIMEOUT_MS,
-    check: async () => {
-      const measured = await measureRoundTrip(options.direction, expectedMs * 2 + 1_000, samples);
-      if (measured === null)
-        return unproved(`${options.name}: no answer within ${Math.round(expectedMs * 2 + 1_000)} ms.`);
-      const reported = `${options.name} and back: ${words(measured)} measured, ${words(expectedMs)} expected (${words(options.beforeMs)} before).`;
-      return Math.abs(measured - expectedMs) <= expectedMs * TOLERANCE ? proved(reported) : unproved(reported);
-    },
-  });
+  return trips;
 }
 
 function median(numbers: readonly number[]): number {

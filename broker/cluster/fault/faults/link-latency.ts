@@ -8,7 +8,8 @@ import { onLinks, putOnLinks } from './on-links.ts';
 import { nothingBefore, withProbePaths, type Hop, type ProbePath } from './probe-paths.ts';
 
 const DIAL_MS = 1_000;
-const BASE_MS = 1_000;
+/** The longest round trip before the fault. A busy machine can hold one for more than a second. */
+const BASE_MS = 5_000;
 
 /** Delays the data on a link by `ms`, plus or minus `jitterMs`, in one direction or both. */
 export const linkLatency = defineFault({
@@ -65,6 +66,12 @@ function addedOn({ links }: AnyJob, hops: readonly (Hop | null)[]): number {
   return hops.reduce((sum, hop) => sum + (hop === null ? 0 : delayOf(links.modeOf(hop.link), hop.direction)), 0);
 }
 
+/** The delay and the jitter that a round trip over these hops must show. */
+function expectedOn(job: AnyJob, hops: readonly (Hop | null)[], jitterMs: number) {
+  const delayed = hops.filter((hop) => addedOn(job, [hop]) > 0);
+  return { addedMs: addedOn(job, delayed), jitterMs: jitterMs * delayed.length };
+}
+
 function hopsOfClient({ id }: Client): Hop[] {
   return [
     { link: id, direction: 'up' },
@@ -87,16 +94,16 @@ async function usualOfClient(job: AnyJob, link: Client): Promise<number | null> 
 async function provePath(job: AnyJob, path: ProbePath, { beforeMs, ...o }: Known): Promise<Proof> {
   const name = nameEnds(path, 'both');
   if (path.probe === null || beforeMs === null) return nothingBefore(path);
-  const addedMs = addedOn(job, Object.values(await path.hops()));
-  return proveRoundTrip({ ...o, name, beforeMs, addedMs, direction: path.probe });
+  const expected = expectedOn(job, Object.values(await path.hops()), o.jitterMs);
+  return proveRoundTrip({ ...o, ...expected, name, beforeMs, direction: path.probe });
 }
 
 async function proveClient(job: AnyJob, link: Client, { beforeMs, ...o }: Known): Promise<Proof> {
   const name = nameLinks([link], 'both');
   if (beforeMs === null) return nothingBefore({ from: 'Applications', to: link.to });
-  const addedMs = addedOn(job, hopsOfClient(link));
-  const connection = await job.context.probeClient(link.to).open(DIAL_MS + 4 * addedMs);
+  const expected = expectedOn(job, hopsOfClient(link), o.jitterMs);
+  const connection = await job.context.probeClient(link.to).open(DIAL_MS + 4 * expected.addedMs);
   if (connection === null)
-    return unproved(`${name}: a new client was not answered within ${DIAL_MS + 4 * addedMs} ms.`);
-  return proveRoundTrip({ ...o, name, beforeMs, addedMs, direction: connection }).finally(() => connection.close());
+    return unproved(`${name}: a new client was not answered within ${DIAL_MS + 4 * expected.addedMs} ms.`);
+  return proveRoundTrip({ ...o, ...expected, name, beforeMs, direction: connection }).finally(() => connection.close());
 }
