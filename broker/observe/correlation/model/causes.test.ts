@@ -55,6 +55,38 @@ test.each([
   ).toEqual([3, 0, 4, 2, 1]);
 });
 
+test('a handler that acks first is not known to work on a second delivery that waits in its buffer', () => {
+  const deliveries = [0, 1].flatMap((round) =>
+    each(20, (n) => got(100 * round + n, 500 + 400 * round + 20 * n, { id: UUIDS[n] }, { message: `S ${n}` })),
+  );
+  const results = each(20, (n) => sent(510 + 20 * n, { order: UUIDS[n] }));
+
+  const causes = new Causes(deliveries, results);
+
+  expect(results.map((result) => causes.of(result))).toMatchObject(
+    each(20, (n) => ({ certainty: 'message', inputs: [{ message: `S ${n}` }] })),
+  );
+});
+
+test('a copied number ties its result although most other orders have come twice', () => {
+  const numbers = [...each(10, (n) => n + 1), ...each(36, (n) => 11 + (n % 18))];
+  const orders = numbers.map((order, n) => got(n, 200 + 10 * n, { order }));
+  const results = numbers.map((order, n) => sent(195 + 10 * n, { order }));
+
+  expect(knownCauses(orders, results).slice(0, 10)).toEqual(each(10, (n) => n));
+});
+
+test('a copied number ties its result while the buffer of a slow handler fills with further deliveries', () => {
+  const orderOf = (n: number) => 1 + ((n * 7) % 20);
+  const deliveries = each(80, (n) => got(n, 200 + 10 * n, { order: orderOf(n) }));
+  const inputs = deliveries.map((delivery, n) => ({ ...delivery, message: `S ${orderOf(n)}` }));
+  const results = each(80, (n) => sent(195 + 10 * n, { order: orderOf(n) }));
+
+  const causes = new Causes(inputs, results);
+
+  expect(results.map((result) => causes.of(result)?.inputs[0]?.message)).toEqual(each(80, (n) => `S ${orderOf(n)}`));
+});
+
 test('a heartbeat that names the latest order is not its result', () => {
   const orders = each(4, (n) => got(1_000 * n, 1_000 * n + 20, { id: UUIDS[n] }));
   const beats = each(20, (n) => sent(100 + 200 * n, { last: UUIDS[Math.floor(n / 5)] }));

@@ -17,6 +17,8 @@ interface Row {
   field: number;
   /** For each field of the inputs, the latest input that has the value there. */
   holders: Map<number, Input>;
+  /** For each field, the delivery of that message whose answer is nearest to the output. */
+  answered: Map<number, Input>;
   /** The fields in which several messages have the value, as after a result that was sent twice. */
   repeated: Set<number>;
 }
@@ -27,6 +29,8 @@ const MIN_VALUES = 3;
 const EXCEPTIONS = 0.05;
 /** Outputs follow their inputs if they agree in order this well, and by so many standard deviations more than by chance. */
 const [MIN_AGREEMENT, DEVIATIONS] = [0.4, 3];
+/** After a fault, most messages can come twice, or wait in a buffer. Then only a nearly exact order shows a copy. */
+const STRICT = { values: 7, agreement: 0.9 };
 
 /** Tells a random id from the other words under its key, such as the version in a `traceparent`. */
 export function columnOf(field: number): number {
@@ -45,11 +49,15 @@ export function readColumn<I extends Input, O extends Output>(
     if (mark === undefined || field === undefined) return [];
     const matches = work.matchesOf(output).filter((match) => match.mark === mark);
     const repeated = new Set(matches.flatMap(({ source, isUnique }) => (isUnique ? [] : source)));
-    const held = matches
-      .filter(({ isUnique }) => isUnique)
+    const unique = matches.filter(({ isUnique }) => isUnique);
+    const distanceOf = ({ at, until }: Input) => Math.abs((until ?? at) - output.at);
+    const answered = unique.map(
+      ({ source, inputs }) => [source, inputs.reduce((a, b) => (distanceOf(b) < distanceOf(a) ? b : a))] as const,
+    );
+    const held = unique
       .map(({ source, inputs }) => [source, inputs.at(-1) as Input] as const)
       .sort(([, a], [, b]) => a.at - b.at);
-    return [{ output, mark, field, holders: new Map(held), repeated }];
+    return [{ output, mark, field, holders: new Map(held), answered: new Map(answered), repeated }];
   });
   const values = new Set(rows.map(({ mark }) => mark)).size;
   const varies = values > 1 && values >= rows.length / 5;
@@ -78,8 +86,12 @@ function sourcesOf(rows: readonly Row[]): number[] {
     const isExplained = ({ holders, repeated }: Row) => holders.has(source) || repeated.has(source);
     const among = rows.filter(isExplained).length >= rows.length * (1 - EXCEPTIONS) ? rows : left;
     const held = heldIn(source, among);
+    const inputsIn = (part: 'holders' | 'answered') => held.map((row) => row[part].get(source) as Input);
     const isMostlyUnique = held.length >= Math.max(MIN_VALUES, among.filter(isExplained).length / 2);
-    if (!isMostlyUnique || !areInOrder(held.map(({ holders }) => holders.get(source) as Input))) return false;
+    const isCopied =
+      (isMostlyUnique && areInOrder(inputsIn('holders'), MIN_AGREEMENT)) ||
+      (held.length >= STRICT.values && areInOrder(inputsIn('answered'), STRICT.agreement));
+    if (!isCopied) return false;
     left = left.filter((row) => !isExplained(row));
     return true;
   });
@@ -87,11 +99,11 @@ function sourcesOf(rows: readonly Row[]): number[] {
 }
 
 /** Whether inputs are about in the order in which they came, or in which they were answered (Kendall's tau). */
-function areInOrder(inputs: readonly Input[]): boolean {
+function areInOrder(inputs: readonly Input[], agreement: number): boolean {
   const { length } = inputs;
   const needed = Math.min(
     1,
-    Math.max(MIN_AGREEMENT, DEVIATIONS * Math.sqrt((4 * length + 10) / (9 * length * (length - 1)))),
+    Math.max(agreement, DEVIATIONS * Math.sqrt((4 * length + 10) / (9 * length * (length - 1)))),
   );
   return [inputs.map(({ at }) => at), inputs.map(({ until }) => until ?? 0)].some((times) => {
     let [sum, pairs] = [0, 0];
