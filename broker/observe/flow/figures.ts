@@ -1,13 +1,9 @@
 import type { CallRecord } from '../call/record.ts';
 import { RECENT_MS } from './model/flows.ts';
+import { median } from './model/median.ts';
 
 /** A median is that of no more than so many of the newest calls. */
 const MAX_SAMPLES = 200;
-
-export function median(values: readonly number[]): number | null {
-  const middle = values.toSorted((a, b) => a - b)[values.length >> 1];
-  return middle === undefined ? null : Math.round(middle * 10) / 10;
-}
 
 /** The calls of the last seconds, or else the newest ones. */
 export function newest(calls: readonly CallRecord[], now: number, max = MAX_SAMPLES): CallRecord[] {

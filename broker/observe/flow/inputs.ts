@@ -1,8 +1,9 @@
 import { subjectMatches } from '#basics/subject/subject.ts';
 import type { CallRecord, Client, Consumer } from '../call/record.ts';
 import type { Ties } from '../trace/ties.ts';
-import { meanRate, median, medianDuration, newest, recentRate } from './figures.ts';
+import { meanRate, medianDuration, newest, recentRate } from './figures.ts';
 import type { SeenConsumer, SeenInput } from './model/flows.ts';
+import { median } from './model/median.ts';
 
 const FAILED = new Set(['naked', 'terminated', 'redelivered', 'unanswered']);
 const WAIT_SAMPLES = 15;

@@ -1,4 +1,3 @@
-import { formatCountOf } from '#basics/text/count.ts';
 import { formatLength } from '#basics/text/elapsed.ts';
 import {
   isKeyWrite,
@@ -14,6 +13,7 @@ import {
 import { changedRetryFinder, MAY_BE_RETRIED } from './changed-retries.ts';
 import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
+import { judgeBackoff, shortestPauseMs } from './judge-backoff.ts';
 import { addLost, isReplaced } from './judge-work.ts';
 import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
@@ -23,11 +23,6 @@ import type { WorkRecords, Result } from './work-records.ts';
 const IN_TRANSIT_MS = 2_000;
 /** Of more answers to one input, a story has the first and the last. */
 const MAX_TOLD = 5;
-/**
- * A program counts as having no backoff if at least `retries` attempts of one message, and at least half of them, each
- * come within `withinMs` of a refusal.
- */
-const NO_BACKOFF = { retries: 10, withinMs: 15 };
 
 /**
  * Finds published messages that were lost, stored twice or stored out of order.
@@ -46,10 +41,11 @@ export function judgePublishes(
   const gone = judgeGone(all, stored, evidence, tally);
   const called = calledPublishersOf(evidence);
   const hasChangedRetry = changedRetryFinder(evidence.ledger.sent);
+  const pauseMs = shortestPauseMs(evidence.ledger.sent);
   for (const message of messages) {
     if (gone.has(message)) continue;
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
-    judgeBackoff(message, tally);
+    judgeBackoff(message, pauseMs, tally);
     const results = evidence.records.results.get(message.attempts.at(-1) ?? message.first);
     // Look for a retry with a changed payload only if the publish is not a worker's result. Results are matched to
     // their inputs, so their retries are recognised even if the payload has changed.
@@ -142,26 +138,6 @@ function judgeCopies({ first, attempts, stream, sequences, repeatedFor }: Messag
   const cause = mayNeedRetry(first) ? 'It had no ack, and' : 'A later publish failed, and it';
   const did = `${cause} sent the message again after ${after}, ${how}. ${copies}`;
   tally.add(kind, { ...first, stream, sequence: sequences[0] ?? null }, did);
-}
-
-function judgeBackoff({ first, attempts }: Message, tally: Tally): void {
-  const immediateRetries = attempts.filter(({ at }, i) => {
-    const before = attempts[i - 1];
-    return (
-      before?.answer === 'refused' &&
-      at > (before.answeredAt ?? at) &&
-      at - (before.answeredAt ?? 0) < NO_BACKOFF.withinMs
-    );
-  });
-  // It is enough if half of the retries came immediately, because on a busy computer even a program without back-off
-  // sometimes retries late.
-  if (immediateRetries.length < NO_BACKOFF.retries || immediateRetries.length < attempts.length / 2) return;
-  const time = formatLength((attempts.at(-1)?.at ?? 0) - first.at);
-  tally.add(
-    'retry-at-once',
-    first,
-    `It was refused, and sent the message ${formatCountOf(attempts.length, 'time')} in ${time}.`,
-  );
 }
 
 /**

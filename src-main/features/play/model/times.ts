@@ -7,7 +7,10 @@ const count = z.number().int();
 export const Spread = z.object({ median: z.number(), p99: z.number() });
 export type Spread = z.infer<typeof Spread>;
 
-/** How one reader keeps up with one of its lines. Times are `null` until it has handled a message, and while it or its input is stopped. */
+/**
+ * How one reader keeps up with one of its lines. Times are `null` until it has handled a message, and while it or its
+ * input is stopped.
+ */
 export const Stage = z.object({
   /** The key of its row in the balance. */
   row: z.string(),

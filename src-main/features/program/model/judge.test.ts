@@ -327,3 +327,20 @@ test('counts the work that a new consumer repeats after a crash, in the period o
 
   expect([twiceIn(0, 5_000), twiceIn(5_000, 10_000)]).toEqual([0, 6]);
 });
+
+test.for([
+  { ackMs: 2, pauseMs: 1, kinds: ['retry-at-once'] },
+  { ackMs: 2, pauseMs: 25, kinds: [] },
+  { ackMs: 60, pauseMs: 25, kinds: ['retry-at-once'] },
+  { ackMs: 300, pauseMs: 50, kinds: [] },
+])('retries after $pauseMs ms, where an ack takes $ackMs ms: $kinds', ({ ackMs, pauseMs, kinds }) => {
+  const at = (attempt: number) => 1_000 + attempt * (pauseMs + 1);
+  const refused = Array.from({ length: 20 }, (_, i) =>
+    sent(at(i), 7, null, { id: 'a', answer: 'refused', answeredAt: at(i) + 1 }),
+  );
+  const stored = sent(at(20), 7, 1, { id: 'a', answeredAt: at(20) + ackMs });
+
+  const { mistakes } = judge(evidence([...refused, stored], [entry(1, 7, { id: 'a' })]));
+
+  expect(mistakes.map(({ kind }) => kind)).toEqual(kinds);
+});

@@ -35,40 +35,36 @@ const PROGRAMS: [file: string, mistake: string | null][] = [
 ];
 const runs = ROUNDS.flatMap((round) => PROGRAMS.map(([file, mistake]) => ({ file, mistake, round })));
 
-test.concurrent.for(runs)(
-  '$file, round $round',
-  { timeout: 1_800_000 },
-  async ({ file, mistake }, { expect, skip }) => {
-    skip(file.endsWith('.py') && !hasPython('nats'), 'the Python client is not installed');
-    await using lab = await programsLab();
+test.for(runs)('$file, round $round', { timeout: 1_800_000 }, async ({ file, mistake }, { expect, skip }) => {
+  skip(file.endsWith('.py') && !hasPython('nats'), 'the Python client is not installed');
+  await using lab = await programsLab();
 
-    const report = await tryProgram(lab, ...(isWhole ? ['--all'] : []), '--', ...commandOf(file));
+  const report = await tryProgram(lab, ...(isWhole ? ['--all'] : []), '--', ...commandOf(file));
 
-    const reported = JSON.stringify(report.situations.map(({ id, mistakes, unknown }) => ({ id, mistakes, unknown })));
-    console.log(
-      `${file}: ${Math.round((report.endedAt - report.startedAt) / 1_000)} s; ${accusations(report).join(', ') || report.outcome}`,
-    );
-    if (mistake === null)
-      expect({ code: report.code, accused: accusations(report) }, reported).toEqual({ code: 0, accused: [] });
-    else
-      expect({ code: report.code, accused: accusations(report) }, reported).toEqual({
-        code: 10,
-        accused: expect.arrayContaining([mistake]),
-      });
+  const reported = JSON.stringify(report.situations.map(({ id, mistakes, unknown }) => ({ id, mistakes, unknown })));
+  console.log(
+    `${file}: ${Math.round((report.endedAt - report.startedAt) / 1_000)} s; ${accusations(report).join(', ') || report.outcome}`,
+  );
+  if (mistake === null)
+    expect({ code: report.code, accused: accusations(report) }, reported).toEqual({ code: 0, accused: [] });
+  else
+    expect({ code: report.code, accused: accusations(report) }, reported).toEqual({
+      code: 10,
+      accused: expect.arrayContaining([mistake]),
+    });
 
-    // Check the report's figures against the streams. Duplicates can be counted by payload: every order has a different
-    // payload, and its invoice has the same payload as the order.
-    const { orders, invoices } = await readStreams(lab);
-    const sum = (figure: 'lost' | 'storedTwice' | 'handledTwice') =>
-      report.situations.reduce((all, { verdict }) => all + (verdict?.[figure] ?? 0), 0);
-    const twice = (bodies: string[]) =>
-      [...Map.groupBy(bodies, (body) => body).values()].filter(({ length }) => length > 1).length;
-    expect(sum('storedTwice') + sum('handledTwice'), reported).toBe(twice(orders) + twice(invoices));
-    if (invoices.length === 0) return;
-    const done = orders.slice(0, orders.indexOf(invoices.at(-1) ?? ''));
-    expect(sum('lost'), reported).toBe(done.filter((order) => !invoices.includes(order)).length);
-  },
-);
+  // Check the report's figures against the streams. Duplicates can be counted by payload: every order has a different
+  // payload, and its invoice has the same payload as the order.
+  const { orders, invoices } = await readStreams(lab);
+  const sum = (figure: 'lost' | 'storedTwice' | 'handledTwice') =>
+    report.situations.reduce((all, { verdict }) => all + (verdict?.[figure] ?? 0), 0);
+  const twice = (bodies: string[]) =>
+    [...Map.groupBy(bodies, (body) => body).values()].filter(({ length }) => length > 1).length;
+  expect(sum('storedTwice') + sum('handledTwice'), reported).toBe(twice(orders) + twice(invoices));
+  if (invoices.length === 0) return;
+  const done = orders.slice(0, orders.indexOf(invoices.at(-1) ?? ''));
+  expect(sum('lost'), reported).toBe(done.filter((order) => !invoices.includes(order)).length);
+});
 
 async function readStreams({ firstPort }: CliLab): Promise<{ orders: string[]; invoices: string[] }> {
   const nc = await connect({ servers: `127.0.0.1:${firstPort}` });
