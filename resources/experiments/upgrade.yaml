@@ -5,6 +5,7 @@ explanation: |
   The nodes run nats-server 2.10 when the experiment begins. Jetlab stops one of them gracefully, starts the new version on the
   same storage, and waits until the node has caught up before it takes the next.
   The stream uses no option that 2.10 lacks. With such an option there would be no way back.
+  Now and then a retried message is stored twice: before 2.11, a new leader can accept it before it has applied the first attempt.
 seed: 15
 expect: { verdict: pass }
 servers: '2.10'

@@ -80,7 +80,9 @@ test.each(catalogue)('$name gives its expected verdict', async (experiment) => {
   if (experiment === leaderKill) kills.push(ended.figures);
   const { expect: expected } = experiment.file;
   const violated = ended.findings.filter(({ state }) => state === 'violated').map(({ id }) => id);
-  expect(ended.verdict?.word, describeRun(ended)).toBe(expected.verdict);
+  // A new leader of 2.10 can store a retry again (nats-server pull request 6486). The run is then right to fail.
+  const isServersDuplicate = experiment.file.servers === '2.10' && String(violated) === 'no-duplicates';
+  expect(ended.verdict?.word, describeRun(ended)).toBe(isServersDuplicate ? 'fail' : expected.verdict);
   expect(violated, describeRun(ended)).toEqual(expect.arrayContaining(expected.violated));
 });
 
