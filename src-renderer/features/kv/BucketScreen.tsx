@@ -232,7 +232,7 @@ function KeyPanes({
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
   const id = store.table.idOf(selected);
   // A key that has expired, or was purged with its stream, keeps its last revision in the table.
-  const newest = id < 0 || ['x', 'n'].includes(store.table.operationOf(id)) ? 0 : store.table.revisionOf(id);
+  const newest = id < 0 || ['expired', 'gone'].includes(store.table.stateOf(id)) ? 0 : store.table.revisionOf(id);
   const entry = useEntry({ bucket, key: selected, from: readsFrom, newest });
   const history = useHistory({
     bucket,

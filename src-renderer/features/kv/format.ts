@@ -1,18 +1,23 @@
 import { formatDuration, nanosFromWire } from '#basics/text/duration.ts';
+import type { KeyState } from '#features/kv/model/key-state.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
-import type { KvOperation, KvReadSource } from '#features/kv/model/kv-entry.ts';
+import type { KvReadSource } from '#features/kv/model/kv-entry.ts';
 
-export const operationLabels: Record<KvOperation, string> = {
+export const operationLabels: Record<KeyState, string> = {
   put: 'Put',
   delete: 'Del',
   purge: 'Purge',
   expired: 'Expired',
+  gone: 'Gone',
 };
 
-/** The label for each one-letter operation code in the host's key rows. */
-export const letterLabels: Record<string, string> = { p: 'put', d: 'del', g: 'purge', x: 'expired', n: 'gone' };
-
-export const goneLabels: Record<string, string> = { d: 'deleted', g: 'purged', x: 'expired', n: 'gone' };
+export const stateLabels: Record<KeyState, string> = {
+  put: 'live',
+  delete: 'deleted',
+  purge: 'purged',
+  expired: 'expired',
+  gone: 'gone',
+};
 
 export function formatTtl(nanos: number): string {
   return nanos === 0 ? 'none' : formatDuration(nanosFromWire(nanos));

@@ -7,9 +7,9 @@ import { table } from '#cli/format/table.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { ttlText } from '#features/message/model/ttl.ts';
 import { formatWritten } from '../model/format-written.ts';
+import type { KeyState } from '../model/key-state.ts';
 import type { KvBucketSummary } from '../model/kv-bucket.ts';
 import type { KvImportPlan, KvJob } from '../model/kv-bulk.ts';
-import type { KeyState } from '../model/kv-entry.ts';
 
 export interface KeyLine {
   key: string;

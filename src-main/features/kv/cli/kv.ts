@@ -19,6 +19,7 @@ import { REPLICAS, usualReplicas } from '#features/stream/cli/replicas.ts';
 import { ledBy } from '#features/target/cli/led-by.ts';
 import { putValue } from '../contract/upload.ts';
 import { kvError } from '../model/errors.ts';
+import { keyStateOf } from '../model/key-state.ts';
 import type { KvExpect } from '../model/kv-entry.ts';
 import { kvStreamName } from '../model/kv-key.ts';
 import { bucketLines, historyLines, keyLine, type KeyLine } from './format.ts';
@@ -283,12 +284,10 @@ function* linesOf(item: Extract<ItemOf<'kv.keys'>, { kind: 'rows' }>): Generator
       revision: item.revisions[i] ?? 0,
       time: item.times[i] ?? 0,
       size: item.sizes[i] ?? 0,
-      operation: OPERATIONS[item.operations[i] ?? 'p'] ?? 'put',
+      operation: keyStateOf(item.operations[i]),
     };
   }
 }
-
-const OPERATIONS: Record<string, KeyLine['operation']> = { p: 'put', d: 'delete', g: 'purge', x: 'expired', n: 'gone' };
 
 function asText(bytes: Buffer): string | null {
   try {

@@ -16,9 +16,6 @@ const time = z.number().describe('milliseconds since the epoch');
 export const KvOperation = z.enum(['put', 'delete', 'purge', 'expired']);
 export type KvOperation = z.infer<typeof KvOperation>;
 
-/** The state of a listed key. `gone`: its messages left the stream without a marker, by a limit or a purge. */
-export type KeyState = KvOperation | 'gone';
-
 /**
  * Which server answered a read. `direct`: any replica may have answered, so the value may be old; a message trace
  * identifies the replica. `leader`: the stream's leader answered, so the value is current.
@@ -60,7 +57,7 @@ const Rows = {
   times: z.array(z.number()),
   /** Size of the value in bytes. */
   sizes: z.array(z.number()),
-  /** One letter for each key: `p` put, `d` delete, `g` purge, `x` expired, `n` gone. */
+  /** One of `KEY_LETTERS` for each key. */
   operations: z.string(),
 };
 

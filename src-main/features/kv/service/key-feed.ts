@@ -6,7 +6,8 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
 import { kvError } from '../model/errors.ts';
-import type { KeyState, KvKeysItem } from '../model/kv-entry.ts';
+import { KEY_LETTERS, type KeyState } from '../model/key-state.ts';
+import type { KvKeysItem } from '../model/kv-entry.ts';
 import { checkKeyPattern } from '../model/kv-key.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { EndedKeys } from './ended-keys.ts';
@@ -231,8 +232,6 @@ class Following {
   }
 }
 
-const LETTERS: Record<KeyState, string> = { put: 'p', delete: 'd', purge: 'g', expired: 'x', gone: 'n' };
-
 class RowBatch {
   readonly keys: string[] = [];
   readonly revisions: number[] = [];
@@ -249,6 +248,6 @@ class RowBatch {
     this.revisions.push(revision);
     this.times.push(time);
     this.sizes.push(size);
-    this.operations.push(LETTERS[operation]);
+    this.operations.push(KEY_LETTERS[operation]);
   }
 }

@@ -8,7 +8,7 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { clockMs } from '#renderer/ui/times.ts';
-import { letterLabels } from '../format.ts';
+import { operationLabels } from '../format.ts';
 import type { KeyStore } from '../keys/key-store.ts';
 import styles from './WatchPane.module.css';
 
@@ -81,7 +81,9 @@ export function WatchPane({ store, pattern, selected, scope, onScope, onOpen }: 
           <li key={`${line.revision} ${line.key}`}>
             <button type="button" tabIndex={-1} onClick={() => onOpen(line.key)}>
               <span>{clockMs(line.time)}</span>
-              <span className={cx(line.operation !== 'p' && 'text-down')}>{letterLabels[line.operation] ?? 'put'}</span>
+              <span className={cx(line.operation !== 'put' && 'text-down')}>
+                {operationLabels[line.operation].toLowerCase()}
+              </span>
               <span>{count(line.revision)}</span>
               <span className={cx('ellipsis', styles.tail)} title={line.key}>
                 <bdi>{line.key}</bdi>

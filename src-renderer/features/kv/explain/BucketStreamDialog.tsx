@@ -7,7 +7,7 @@ import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { bytes, count } from '#renderer/ui/figures.ts';
 import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { Skeleton } from '#renderer/ui/Skeleton.tsx';
-import { letterLabels, operationLabels } from '../format.ts';
+import { operationLabels } from '../format.ts';
 import styles from './pictures.module.css';
 
 type Tape = OutputOf<'kv.tape'>;
@@ -112,7 +112,7 @@ function Lane({ tape }: { tape: Tape }) {
             >
               {count(item.seq)}
             </span>
-            <span className={styles.what}>{operationLabels[item.operation] ?? letterLabels['p']}</span>
+            <span className={styles.what}>{operationLabels[item.operation]}</span>
             <span className="mono ellipsis">{item.subject}</span>
             <span className={cx('text-3 fs-11', styles.end)}>
               {item.rollup ? 'removes older messages' : bytes(item.size)}

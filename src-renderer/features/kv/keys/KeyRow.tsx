@@ -2,7 +2,7 @@ import { Chip } from '#renderer/ui/Chip.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { count } from '#renderer/ui/figures.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
-import { goneLabels } from '../format.ts';
+import { stateLabels } from '../format.ts';
 import type { KeyStore } from './key-store.ts';
 import type { Child } from './key-tree.ts';
 import styles from './KeyPane.module.css';
@@ -44,7 +44,7 @@ export function KeyRow({ store, row, isFlat, search, now }: KeyRowProps) {
       <span className={cx('mono', 'ellipsis', !isLive && styles.gone)}>{marked(name, search)}</span>
       {!isLive && (
         <Chip kind="plain" icon="trash" className={styles.chip}>
-          {goneLabels[table.operationOf(row)] ?? 'deleted'}
+          {stateLabels[table.stateOf(row)]}
         </Chip>
       )}
       {age < MARKED_MS && (

@@ -9,5 +9,5 @@ test('keys that ended without a marker are no longer shown as live', () => {
   store.take({ items: [{ kind: 'ended', before: 5 }], dropped: 0 }, false);
 
   expect(store.flat('').map((id) => store.table.keyOf(id as number))).toEqual(['a.new']);
-  expect(store.table.operationOf(store.table.idOf('a.old'))).toBe('n');
+  expect(store.table.stateOf(store.table.idOf('a.old'))).toBe('gone');
 });

@@ -1,5 +1,6 @@
 import { Emitter } from '#basics/emitter.ts';
 import type { ErrorData } from '#basics/errors/errors.ts';
+import { keyStateOf, type KeyState } from '#features/kv/model/key-state.ts';
 import type { KvKeysItem } from '#features/kv/model/kv-entry.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
 import { errorOf } from '../error-of.ts';
@@ -11,7 +12,7 @@ export interface LoggedChange {
   key: string;
   revision: number;
   time: number;
-  operation: string;
+  operation: KeyState;
 }
 
 export type ListingState =
@@ -229,7 +230,7 @@ export class KeyStore {
         key: item.keys[i] ?? '',
         revision: item.revisions[i] ?? 0,
         time: item.times[i] ?? 0,
-        operation: item.operations[i] ?? 'p',
+        operation: keyStateOf(item.operations[i]),
       });
     }
     this.log = [...fresh, ...this.log].slice(0, LOG_KEPT);

@@ -1,3 +1,5 @@
+import { KEY_LETTERS, keyStateOf, type KeyState } from '#features/kv/model/key-state.ts';
+
 /**
  * Stores the metadata of a bucket's keys in parallel typed arrays. For a million keys, this takes about 100 MB less
  * than one object per key.
@@ -36,9 +38,8 @@ export class KeyTable {
     return this.#sizes[id] ?? 0;
   }
 
-  /** Returns the key's latest operation as a letter: `p` put, `d` delete, `g` purge, `x` expired, `n` gone. */
-  operationOf(id: number): string {
-    return String.fromCharCode(this.#operations[id] ?? PUT);
+  stateOf(id: number): KeyState {
+    return keyStateOf(String.fromCharCode(this.#operations[id] ?? PUT));
   }
 
   isLive(id: number): boolean {
@@ -83,8 +84,8 @@ export class KeyTable {
   }
 }
 
-const PUT = 'p'.charCodeAt(0);
-const GONE = 'n'.charCodeAt(0);
+const PUT = KEY_LETTERS.put.charCodeAt(0);
+const GONE = KEY_LETTERS.gone.charCodeAt(0);
 
 function grown<T extends Float64Array | Uint32Array | Uint8Array>(old: T, next: T): T {
   next.set(old);

@@ -6,7 +6,7 @@ import { newKvDraft } from '../../model/kv-config.ts';
 
 /** The current state of a subscription to a bucket's keys. */
 interface SeenKeys {
-  /** The newest operation of each key: `p` put, `d` delete, `g` purge, `x` expired, `n` gone. */
+  /** The state of each key, as one of `KEY_LETTERS`. */
   readonly keys: ReadonlyMap<string, string>;
   /** The number of listed keys; `null` until all keys have arrived. */
   readonly listed: number | null;
