@@ -1,5 +1,6 @@
 import { useSyncExternalStore } from 'react';
 import { Emitter } from '#basics/emitter.ts';
+import { connectionId, connectionName } from '#basics/nats/connection-name.ts';
 import type { ConnectionId } from '#basics/nats/connection.ts';
 import { hrefOf, targetPath } from '#renderer/ui/target-path.ts';
 import { commitTypedText } from '#renderer/ui/typed-text.ts';
@@ -17,16 +18,16 @@ export function currentPath(): string {
 
 /** The connection that this window works on; `null` for the lab. */
 export function currentTarget(): ConnectionId | null {
-  const path = targetPath();
-  return path === '' ? null : (decoded(path.slice(1)) as ConnectionId);
+  const [kind, name = ''] = partsOf(targetPath());
+  return kind === undefined ? null : connectionId(kind, name);
 }
 
 /**
  * Opens the lab (`null`) or other servers in this window. The page reloads, so no state of the previous target stays.
  */
 export function openTarget(target: ConnectionId | null, path = target === null ? '/cluster' : '/streams'): void {
-  const [kind, name = ''] = target?.split('/') ?? [];
-  leavePage(() => location.assign(target === null ? path : `/${kind}/${encodeURIComponent(name)}${path}`));
+  const prefix = target === null ? '' : `/${target.split('/')[0]}/${encodeURIComponent(connectionName(target))}`;
+  leavePage(() => location.assign(`${prefix}${path}`));
 }
 
 /** Navigates to a path, and adds an entry to the browser history. */

@@ -1,3 +1,4 @@
+import { connectionName } from '#basics/nats/connection-name.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { currentTarget, openTarget } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -17,7 +18,7 @@ export function GoneTarget() {
     <div className="alone grow">
       <EmptyState
         icon="plug"
-        title={`The connection ${currentTarget()?.replace(/^\w+\//, '')} is gone`}
+        title={`The connection ${connectionName(currentTarget() ?? '')} is gone`}
         actions={
           <Button variant="primary" onPress={() => openTarget(null, '/connections/clusters')}>
             Show the connections

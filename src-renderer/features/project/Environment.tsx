@@ -1,4 +1,5 @@
 import { create } from 'zustand';
+import { connectionsNamed } from '#features/connection/model/named.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { currentTarget, navigate, openTarget } from '#renderer/state/route.ts';
@@ -20,13 +21,7 @@ const useChosen = create<{ chosen: string | null }>(() => ({ chosen: null }));
 export function useEnvironment(environments: Environments, path: string) {
   const connections = useTopic('connection.list', null);
   const windowTarget = currentTarget();
-  // Finds a connection's id by name, as the `--context` flag does. If a context of the `nats` CLI and a connection
-  // saved in Jetlab have the same name, the context wins.
-  const idOf = (context: string) =>
-    (
-      connections?.find(({ id }) => id === `context/${context}`) ??
-      connections?.find(({ id, label }) => id === context || label === context)
-    )?.id;
+  const idOf = (context: string) => connectionsNamed(connections ?? [], context)[0]?.id;
   const ofTarget = environments.find(
     ({ context }) => windowTarget !== null && context !== null && idOf(context) === windowTarget,
   );

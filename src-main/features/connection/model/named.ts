@@ -1,3 +1,4 @@
+import { isSameConnection } from '#basics/nats/connection-name.ts';
 import type { Connection } from '#basics/nats/connection.ts';
 
 /**
@@ -5,6 +6,5 @@ import type { Connection } from '#basics/nats/connection.ts';
  * and a connection made in Jetlab share the name, the context is listed first, because scripts refer to contexts.
  */
 export function connectionsNamed(all: readonly Connection[], name: string): Connection[] {
-  const isMeant = ({ id, label }: Connection) => [id, label, `${id.split('/')[0]}/${label}`].includes(name);
-  return all.filter(isMeant).toSorted((a, b) => a.id.localeCompare(b.id, 'en'));
+  return all.filter(({ id }) => isSameConnection(id, name)).toSorted((a, b) => a.id.localeCompare(b.id, 'en'));
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { Emitter } from '#basics/emitter.ts';
 import { commandError } from '#basics/errors/command-errors.ts';
 import { JetlabError, type ErrorData } from '#basics/errors/errors.ts';
+import { connectionId } from '#basics/nats/connection-name.ts';
 import type { Connection, ConnectionId } from '#basics/nats/connection.ts';
 import type { Login } from '#broker/cluster/login/index.ts';
 import type { Destination, LoginHelp } from '#features/codegen/model/login/login-help.ts';
@@ -243,7 +244,7 @@ export class ConnectionRegistry {
     const { own, secret } = await this.#settled(draft);
     // Read the login once before saving, to refuse a missing file or a mistyped seed.
     await readLogin(fieldsOf(own, secret));
-    const id: ConnectionId = `own/${idOf(own).slice('context/'.length)}`;
+    const id = connectionId('own', own.name);
     const entries = this.#file.read();
     const isTaken = [...entries.keys()].some((item) => item !== replaces && item.toLowerCase() === id.toLowerCase());
     if (isTaken) throw connectionError('connection-exists', { name: own.name });

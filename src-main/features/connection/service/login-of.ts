@@ -1,6 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 import { nkeys } from '@nats-io/transport-node';
 import { isJetlabError } from '#basics/errors/errors.ts';
+import { connectionId } from '#basics/nats/connection-name.ts';
 import { ConnectionColour, type Connection, type ConnectionId } from '#basics/nats/connection.ts';
 import { fileText } from '#basics/text/file-text.ts';
 import type { Login } from '#broker/cluster/login/index.ts';
@@ -58,7 +59,7 @@ export function readPasted(pasted: string): ContextFields {
  * URL.
  */
 export function idOf({ name }: Pick<ContextFile, 'name'>): ConnectionId {
-  return `context/${name.replaceAll(/[\s%]/g, encodeURIComponent)}`;
+  return connectionId('context', name);
 }
 
 /** Converts a `nats` CLI context to its entry in the list of connections, which contains no secrets. */

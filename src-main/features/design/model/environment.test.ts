@@ -53,6 +53,15 @@ test('a cluster gets the environment that names it', () => {
   ]);
 });
 
+test.each(['staging EU', 'staging%20EU', 'own/staging EU', 'own/staging%20EU'])(
+  '%s names a connection with a space',
+  (connection) => {
+    const design = { ...shop, environments: [{ name: 'staging', connection }] };
+
+    expect(environmentOn(design, 'own/staging%20EU')).toBe('staging');
+  },
+);
+
 test.each(['nats-cli', 'nack', 'terraform'] as const)(
   'the export %s has the values of one environment alone',
   (format) => {

@@ -1,3 +1,4 @@
+import { isSameConnection } from '#basics/nats/connection-name.ts';
 import { isSameValue } from '#features/config/model/config-diff.ts';
 import type { Design, PlannedConsumer, PlannedEnvironment, PlannedStream } from './document.ts';
 import { changeBetween, type Change } from './edit/change.ts';
@@ -59,12 +60,8 @@ export function ownValues({ environments = {} }: Configured, name: string | null
  * @param connection the id or name of the connection to the cluster; `null` for the lab
  */
 export function environmentOn({ environments = [] }: Design, connection: string | null): string | null {
-  const bare = (name: string): string => name.replace(/^(?:context|own|edge)\//, '');
   const isIt = (candidate: string): boolean =>
-    connection === null
-      ? candidate === LAB
-      : candidate !== LAB &&
-        (candidate === connection || candidate === bare(connection) || bare(candidate) === connection);
+    connection === null ? candidate === LAB : candidate !== LAB && isSameConnection(candidate, connection);
   return (
     environments.find((environment) => environment.connection !== undefined && isIt(environment.connection))?.name ??
     null

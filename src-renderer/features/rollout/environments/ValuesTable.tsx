@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { connectionName } from '#basics/nats/connection-name.ts';
 import { isSameValue } from '#features/config/model/config-diff.ts';
 import { consumerFields } from '#features/config/model/consumer/index.ts';
 import { streamFields } from '#features/config/model/stream/index.ts';
@@ -97,7 +98,7 @@ export function ValuesTable({ design }: { design: Design }) {
 
 function Head({ design, environment }: { design: Design; environment: PlannedEnvironment }) {
   const { connection, ...rest } = environment;
-  const labels = (useTopic('connection.list', null) ?? []).map(({ id }) => id.slice(id.indexOf('/') + 1));
+  const labels = (useTopic('connection.list', null) ?? []).map(({ id }) => connectionName(id));
   const { change } = useDesign.getState();
   return (
     <th scope="col">
