@@ -58,9 +58,18 @@ export function whoGets(design: Design, other: Design): Record<string, string[]>
         others.filter(hasValue).length === messages.filter(hasValue).length &&
         [...messages, ...others].every((message) => valuesIn([message]).length < 2);
       // A merge into the enum adds a value, whose messages the subject has not had before.
-      const lines = (isTold && others.every(hasValue) ? messages.filter(hasValue) : messages).map(
-        (message) => `${isTold ? valuesIn([message]).join() : ''}: ${recipientsOf(design, message).join()}`,
-      );
+      const ofEnums = design.subjects
+        .map(({ subject }) => messagesOf(design, subject))
+        .filter((own) => own.some(hasValue))
+        .flat();
+      const isAdded = (message: string) =>
+        isTold &&
+        !hasValue(message) &&
+        (others.every(hasValue) ||
+          (messages.length > others.length && ofEnums.includes(message) && !others.includes(message)));
+      const lines = messages
+        .filter((message) => !isAdded(message))
+        .map((message) => `${isTold ? valuesIn([message]).join() : ''}: ${recipientsOf(design, message).join()}`);
       return [fields.purpose, [JSON.stringify(fields), ...new Set(lines.toSorted())]];
     }),
   );

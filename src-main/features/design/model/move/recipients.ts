@@ -2,20 +2,18 @@ import { subjectMatches } from '#basics/subject/subject.ts';
 import { tokenOf } from '#basics/subject/tokens.ts';
 import { applyTransform, parseTransform } from '#basics/subject/transform/transform.ts';
 import type { PermissionList } from '#broker/cluster/access/model/roles.ts';
-import { consumerFilters, consumerName, type Design, type Placeholder } from '../document.ts';
+import { consumerFilters, consumerName, type Design } from '../document.ts';
 import { rewriteSubjectFields } from '../edit/subject-fields.ts';
 import { environmentNames, inEnvironment } from '../environment.ts';
 import { withFlows } from '../flow/with-flows.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
-import { placeholderAccepts, placeholdersByName, sampleSubject } from '../placeholder.ts';
+import { placeholdersByName } from '../placeholder.ts';
 import { coreReaders } from '../system/core-readers.ts';
 import { MessageRoutes, routedStream } from '../system/message-routes.ts';
 import { toPattern } from '../tokens.ts';
 import { nameOf, type Renames } from './follow-subjects.ts';
 import { mappedFrom } from './mapped-from.ts';
-
-/** The maximum number of concrete sample subjects that are tried for one planned subject. */
-const MAX_SAMPLES = 64;
+import { accepts, combinations, samplesFor, valuesIn } from './samples.ts';
 
 /** A stream, consumer or service that gets the messages of a subject only before a rename, or only after it. */
 export interface ChangedRecipient {
@@ -43,7 +41,7 @@ export function describeChange({ recipient, subject, isLost, through }: ChangedR
  * returns the recipients whose messages differ.
  */
 export function changedRecipients(before: Design, after: Design, renames: Renames): ChangedRecipient[] {
-  const [oldValues, newValues] = [valuesIn(before), valuesIn(after)];
+  const [samplesOf, newValues] = [samplesFor(before, after, renames), valuesIn(after)];
   const [oldPlaceholders, placeholders] = [
     placeholdersByName(before.placeholders),
     placeholdersByName(after.placeholders),
@@ -66,7 +64,7 @@ export function changedRecipients(before: Design, after: Design, renames: Rename
             found.set(key, { subject, recipient, isLost, through, environment });
         }
       };
-      for (const sample of combinations(tokens.map(oldValues))) {
+      for (const sample of samplesOf(subject)) {
         for (const source of sourcesOf(sample)) note(old(source), next(source), true);
         const was = old(sample.join('.'));
         const values = renames.get(subject)?.map(({ text, from }) => {
@@ -174,56 +172,4 @@ function recipientsIn(written: Design): (subject: string) => Recipients {
     if ((mapping?.to ?? []).reduce((sum, { weight = 100 }) => sum + weight, 0) < 100) publish(published, null);
     return found;
   };
-}
-
-/**
- * Returns a function that lists sample values for a token of a planned subject. A wildcard, or a placeholder
- * without listed values, is also filled with each word that occurs in the design's patterns but in no planned subject,
- * because a filter may select exactly that value.
- */
-function valuesIn(design: Design): (token: string) => readonly string[] {
-  const placeholders = placeholdersByName(design.placeholders);
-  const words = new Set<string>();
-  rewriteSubjectFields(design, (pattern) => {
-    for (const token of pattern.split('.')) if (/^[^*>${}]+$/.test(token)) words.add(token);
-    return [pattern];
-  });
-  for (const { subject } of design.subjects) for (const token of subject.split('.')) words.delete(token);
-  const known = new Map<string, readonly string[]>();
-  return (text) => {
-    const token = tokenOf(text);
-    if (token.is === 'literal') return [text];
-    const values = known.get(text) ??
-      (token.is === 'placeholder' ? placeholders.get(token.name)?.values : undefined) ?? [
-        sampleSubject(text, placeholders, 0),
-        ...[...words].filter((word) => accepts(text, word, placeholders)),
-      ];
-    known.set(text, values);
-    return values;
-  };
-}
-
-/** Sample subjects, as tokens, from the values of each token. */
-function combinations(tokens: readonly (readonly string[])[]): string[][] {
-  return tokens.reduce<string[][]>(
-    (samples, values) => {
-      if (samples.length * values.length <= MAX_SAMPLES)
-        return samples.flatMap((sample) => values.map((value) => [...sample, value]));
-      // There are too many combinations of token values, so combine each value of this token with only some of the
-      // samples.
-      const length = Math.min(MAX_SAMPLES, Math.max(samples.length, values.length));
-      return Array.from({ length }, (_, at) => [
-        ...(samples[at % samples.length] ?? []),
-        values[at % values.length] ?? '',
-      ]);
-    },
-    [[]],
-  );
-}
-
-function accepts(text: string, value: string, placeholders: ReadonlyMap<string, Placeholder>): boolean {
-  const token = tokenOf(text);
-  if (token.is === 'literal') return text === value;
-  const placeholder = token.is === 'placeholder' ? placeholders.get(token.name) : undefined;
-  return placeholder === undefined || placeholderAccepts(placeholder, value);
 }

@@ -26,7 +26,14 @@ export function checkStream({ streams, consumers }: Design, stream: PlannedStrea
     ...streamErrors(config, others),
     ...pushing.flatMap((consumer) => consumerErrors(consumer, config, [])),
   ];
-  return newError(errorsOf(stream), () => (before ? errorsOf(before) : []));
+  return newError(errorsOf(withNewSubjectsFirst(stream, before)), () => (before ? errorsOf(before) : []));
+}
+
+/** The check names only the first overlap with each other stream, so an old overlap would hide a new one. */
+function withNewSubjectsFirst(stream: PlannedStream, before: PlannedStream | undefined): PlannedStream {
+  if (before === undefined || stream.subjects === undefined) return stream;
+  const old = new Set(before.subjects);
+  return { ...stream, subjects: stream.subjects.toSorted((a, b) => Number(old.has(a)) - Number(old.has(b))) };
 }
 
 /**
