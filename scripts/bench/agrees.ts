@@ -45,7 +45,12 @@ export async function agrees({ rounds }: { rounds: number }): Promise<object> {
     await change();
     const changedAt = performance.now();
     await page.waitForFunction(
-      ([text, wanted]) => document.querySelector('main')?.innerText.includes(text) === wanted,
+      ([text, wanted]) => {
+        const count = (selector: string) =>
+          (document.querySelector<HTMLElement>(selector)?.innerText ?? '').split(text).length - 1;
+        // A bucket's log of changes goes on naming a key that is gone.
+        return count('main') > count('main [aria-label="Watch"]') === wanted;
+      },
       [name, isShown] as const,
     );
     return performance.now() - changedAt;

@@ -26,7 +26,7 @@ export class BucketTracker<T extends Summary> {
     this.#target = target;
     this.#listOf = listOf;
     this.cell = new Cell<T[]>([], { onWatched: () => target.watch.watchersChanged() });
-    target.watch.alsoWatchedBy(() => this.cell.isWatched);
+    target.watch.alsoWatchedBy(() => this.cell.isWatched, { isList: true });
     target.watch.onAssets(() => this.#poll());
   }
 

@@ -20,9 +20,10 @@ import { StrandedStreams } from './stranded-streams.ts';
 import { messageCountOf, vitalsOf, type MessageCount } from './vitals.ts';
 
 /**
- * The poll interval for routes and assets: short during a start, one second while a window subscribes, otherwise long.
+ * The poll interval for routes and assets. An open list must show a change within a second, and no advisory tells of a
+ * new message.
  */
-const POLL_MS = { starting: 250, watched: 1_000, unwatched: 5_000 };
+const POLL_MS = { starting: 250, listed: 600, watched: 1_000, unwatched: 5_000 };
 const ANSWER_MS = 1_500;
 const SECOND_MS = 1_000;
 /**
@@ -43,6 +44,7 @@ export class LabPoller {
   readonly #listener: LabListener;
   readonly #assetListeners = new Emitter();
   readonly #alsoWatched: (() => boolean)[] = [];
+  readonly #lists: (() => boolean)[] = [];
   #raft: RaftTracker;
   /** A Raft tracker for each edge node, because each edge has its own JetStream. */
   readonly #edges = new Map<NodeName, RaftTracker>();
@@ -96,8 +98,9 @@ export class LabPoller {
   /**
    * Registers a further condition for polling at the fast interval. The lab counts as watched while it returns true.
    */
-  alsoWatchedBy(isWatched: () => boolean): void {
+  alsoWatchedBy(isWatched: () => boolean, { isList = false } = {}): void {
     this.#alsoWatched.push(isWatched);
+    if (isList) this.#lists.push(isWatched);
   }
 
   /** Call it when a window has subscribed or unsubscribed. Polls at once if there is a subscriber. */
@@ -140,6 +143,7 @@ export class LabPoller {
   readonly polling = {
     assetsEveryMs: (): number => {
       if (this.#status.intent === 'starting') return POLL_MS.starting;
+      if (this.#lists.some((isOpen) => isOpen())) return POLL_MS.listed;
       // Poll fast during an election, because requests may be waiting for the new leader.
       return this.#isWatched || this.#isElecting ? POLL_MS.watched : POLL_MS.unwatched;
     },

@@ -58,7 +58,7 @@ export class ConsumerService {
     this.#losses = options.losses;
     this.#listener = options.listener ?? noListener;
     this.#list = new Cell<ConsumerSummary[]>([], { onWatched: () => this.#watched() });
-    options.target.watch.alsoWatchedBy(() => this.#list.isWatched);
+    options.target.watch.alsoWatchedBy(() => this.#list.isWatched, { isList: true });
     options.target.watch.onAssets(() => this.#poll());
     this.served = this.#serve();
   }

@@ -49,7 +49,7 @@ export class MessageService {
     this.#schemas = options.schemas;
     this.#listener = options.listener ?? noListener;
     this.#searches = new Searches(options.searchEntry);
-    options.target.watch.alsoWatchedBy(() => this.#watched.size > 0);
+    options.target.watch.alsoWatchedBy(() => this.#watched.size > 0, { isList: true });
     options.target.watch.onAssets(() => this.#poll());
     this.served = serve(messagePart, {
       'message.facts': ({ stream }) => this.#factsSource(stream),

@@ -49,7 +49,7 @@ export class StreamService {
     this.#seen = options.store.read(STREAMS_KEY) ?? [];
     this.#lastKnown = new Cell(options.target.status.persistence === 'ephemeral' ? [] : lastKnown(this.#seen));
     this.#list = new Cell<StreamSummary[]>([], { onWatched: () => options.target.watch.watchersChanged() });
-    options.target.watch.alsoWatchedBy(() => this.#list.isWatched);
+    options.target.watch.alsoWatchedBy(() => this.#list.isWatched, { isList: true });
     options.target.watch.onAssets(() => this.#poll());
     this.served = {
       ...serve(

@@ -90,8 +90,11 @@ export interface TargetPoller {
   readonly givenUp: Pick<GivenUpCounts, 'of'>;
   /** Registers a listener that is called after each response of the servers. */
   onAssets(notify: () => void): () => void;
-  /** Adds a condition for polling at the fast interval: the poller does so while `isWatched` returns true. */
-  alsoWatchedBy(isWatched: () => boolean): void;
+  /**
+   * Adds a condition for polling at the fast interval: the poller does so while `isWatched` returns true. The lab polls
+   * faster still for a list with counts of messages.
+   */
+  alsoWatchedBy(isWatched: () => boolean, options?: { isList: boolean }): void;
   /** Call it when a window has subscribed or unsubscribed. */
   watchersChanged(): void;
   /**
