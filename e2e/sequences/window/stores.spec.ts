@@ -139,6 +139,8 @@ const actions: Record<string, (world: World, dice: Dice) => unknown> = {
     const name = await selectObject(world, dice);
     const how = dice.pick(['delete', 'delete and restore', ...NAMES.filter((other) => !wanted.has(other))]);
     dice.tell(`  ${how.startsWith('delete') ? how : `rename to ${how}`}`);
+    const restores = page.getByRole('region', { name: 'Transfers' }).getByRole('button', { name: 'Restore' });
+    const restorable = await restores.count();
     if (how.startsWith('delete')) {
       await inspector(world).getByRole('button', { name: 'Delete' }).click();
       await expect.poll(async () => (await objectsOf(world)).has(name)).toBe(false);
@@ -148,15 +150,11 @@ const actions: Record<string, (world: World, dice: Dice) => unknown> = {
       await page.getByRole('button', { name: `Save ${name}` }).click();
       wanted.set(how, wanted.get(name) ?? '');
     }
-    if (how === 'delete and restore')
-      await page
-        .getByRole('region', { name: 'Transfers' })
-        .getByRole('listitem')
-        .filter({ hasText: name })
-        .first()
-        .getByRole('button', { name: 'Restore' })
-        .click();
-    else wanted.delete(name);
+    if (how === 'delete and restore') {
+      await expect(restores).toHaveCount(restorable + 1);
+      await expect(restores.first()).toBeInViewport();
+      await restores.first().click();
+    } else wanted.delete(name);
     await expect.poll(() => objectsOf(world)).toEqual(wanted);
   },
 };

@@ -65,6 +65,34 @@ export function Transfers({ bucket, onShow }: TransfersProps) {
         <span className="text-2 end mono">{rate > 0 && `${bytes(rate)}/s`}</span>
       </header>
       <ul className={styles.list}>
+        {/* First, because Restore would be out of sight below many finished transfers. */}
+        {removed.map((item) => (
+          <li key={item.id} className={styles.row}>
+            <Icon name="trash" size={14} />
+            <SafeText text={nameOf(item)} className={styles.name} />
+            <span className={styles.said}>
+              deleted; you can restore it for {lasting(Math.max(0, item.until - now))}
+            </span>
+            <span />
+            <span className={styles.buttons}>
+              <Button
+                size="sm"
+                onPress={() => void callOrToast('object.undoRemove', host.call('object.undoRemove', { id: item.id }))}
+              >
+                Restore
+              </Button>
+              <Button
+                size="sm"
+                variant="quiet"
+                onPress={() =>
+                  void callOrToast('object.purgeRemoved', host.call('object.purgeRemoved', { id: item.id }))
+                }
+              >
+                Delete now
+              </Button>
+            </span>
+          </li>
+        ))}
         {transfers.map((transfer) => (
           <TransferRow
             key={transfer.id}
@@ -96,33 +124,6 @@ export function Transfers({ bucket, onShow }: TransfersProps) {
                 size="sm"
                 onPress={() => dropQueued(file.id)}
               />
-            </span>
-          </li>
-        ))}
-        {removed.map((item) => (
-          <li key={item.id} className={styles.row}>
-            <Icon name="trash" size={14} />
-            <SafeText text={nameOf(item)} className={styles.name} />
-            <span className={styles.said}>
-              deleted; you can restore it for {lasting(Math.max(0, item.until - now))}
-            </span>
-            <span />
-            <span className={styles.buttons}>
-              <Button
-                size="sm"
-                onPress={() => void callOrToast('object.undoRemove', host.call('object.undoRemove', { id: item.id }))}
-              >
-                Restore
-              </Button>
-              <Button
-                size="sm"
-                variant="quiet"
-                onPress={() =>
-                  void callOrToast('object.purgeRemoved', host.call('object.purgeRemoved', { id: item.id }))
-                }
-              >
-                Delete now
-              </Button>
             </span>
           </li>
         ))}
