@@ -54,8 +54,8 @@ export function FindingRow({ finding, now, isOpenAtFirst }: FindingRowProps) {
 
 /** Shows the sentence that states a finding's cause. The name of the affected asset in it is a link. */
 function Cause({ finding: { cause, about, account } }: { finding: HealthFinding }) {
-  // Show no link for an asset of another account, because this login cannot open it.
-  if (account !== undefined) return <SafeText text={cause} />;
+  // The cluster has no link, and this login cannot open an asset of another account.
+  if (account !== undefined || about.kind === 'cluster') return <SafeText text={cause} />;
   const parts = splitCause(cause, about);
   if (parts === null)
     return (
