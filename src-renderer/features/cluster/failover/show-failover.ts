@@ -10,19 +10,22 @@ import { isLoadActive } from '#renderer/state/load.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { worldOf, type World } from '#renderer/state/world.ts';
 
+/** With direct get, the acked messages are read back in batches, and not one by one. */
+const EXAMPLE = { ...ordersExample, allow_direct: true };
+
 /**
  * The stream that the failover guide creates for its load if the user already has streams, so that the user's streams
  * are not touched. Its limits keep it small.
  */
 const OWN = {
-  ...ordersExample,
+  ...EXAMPLE,
   name: 'FAILOVER',
   subjects: ['jetlab-failover.>'],
   max_age: nanos({ minutes: 10 }),
 };
 
 /** The example stream for an empty lab. It has a message limit, because the load runs until the user stops it. */
-const ORDERS = { ...ordersExample, max_msgs: 1_000_000 };
+const ORDERS = { ...EXAMPLE, max_msgs: 1_000_000 };
 
 const START_MS = 60_000;
 
