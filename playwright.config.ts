@@ -49,7 +49,8 @@ export default defineConfig({
     { name: 'desktop', testMatch: DESKTOP },
     { name: 'accessibility', testMatch: ACCESSIBILITY },
     { name: 'lectures', testMatch: LECTURES, timeout: 2_400_000 },
-    { name: 'sequences', testDir: 'e2e/sequences/window' },
+    // A sequence keeps a core busy, and has time limits.
+    { name: 'sequences', testDir: 'e2e/sequences/window', workers: availableParallelism() },
     { name: 'controls', testDir: 'e2e/controls', timeout: 1_800_000 },
     { name: 'pictures', testMatch: [PICTURES, '**/tutorial.spec.ts'] },
   ],

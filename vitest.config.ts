@@ -132,7 +132,8 @@ export default defineConfig({
       long('package', PACKAGE, [], Math.max(1, availableParallelism() - 1)),
       long('deb', DEB, [], 1),
       long('installers', INSTALLERS, [], 1),
-      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...DEB, ...INSTALLERS], 4),
+      // Trials and experiments measure times. With more labs at once, two cores starve the programs that they measure.
+      long('long', ['{broker,src-main,scripts}/**/*.long.test.ts'], [...PACKAGE, ...DEB, ...INSTALLERS], 3),
     ],
   },
 });

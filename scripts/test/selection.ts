@@ -21,7 +21,7 @@ export function selectRuns(root: string, [first, ...rest]: readonly string[]): R
 }
 
 export const USAGE = `npm test                        ${EVERYDAY.join(', ')}
-npm run test:all                every suite but deb, installers and pictures
+npm run test:all                every suite but controls, deb, installers and pictures
 npm test -- --slow              the slow files that CI runs: today's share, and those of what changed
 npm test -- --feature kv        the tests of one feature, without its long ones
 npm test -- SUITE [ARGUMENT…]   one suite; its runner gets the arguments: npm test -- unit broker/cluster/config

@@ -51,7 +51,7 @@ export const SUITES = {
   accessibility: { tests: 'every screen against WCAG AA', runner: 'playwright', projects: ['accessibility'] },
   package: { tests: 'the npm archive, the packed app and jetlab/cluster', runner: 'vitest', projects: ['package'] },
   long: {
-    tests: 'every lesson, experiment, diagnosis and example program; takes 40 minutes',
+    tests: 'every lesson, experiment, diagnosis and example program; takes an hour',
     runner: 'vitest',
     projects: ['long'],
   },
@@ -72,7 +72,7 @@ export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'sequences', 'e
 /** What `npm run test:all` runs. */
 export const ALL: readonly SuiteName[] = Object.keys(SUITES)
   .filter(isSuiteName)
-  .filter((name) => !['window-sequences', 'controls', 'deb', 'installers', 'pictures'].includes(name));
+  .filter((name) => !['controls', 'deb', 'installers', 'pictures'].includes(name));
 
 /** The suites that CI runs whole after `npm test`. */
 export const IN_CI: readonly SuiteName[] = ['desktop', 'deb'];

@@ -9,6 +9,8 @@ import { MAX_FILE_SECONDS, planRun, subjectOf, type Plan, type SlowFile } from '
 const DAY_SECONDS = 86_400;
 /** What is assumed of a file that `durations.json` does not have yet. */
 const UNKNOWN_SECONDS = 180;
+/** The suites that run another number of files at once on two cores than their runner usually does. */
+const WORKERS: Partial<Record<SuiteName, number>> = { package: 1, 'window-sequences': 2, long: 3 };
 
 /**
  * Chooses the slow files for the checked-out commit, and prints the choice. The turn is the day of that commit, so a
@@ -30,7 +32,7 @@ export function chooseSlowFiles(root: string, env = process.env): { files: SlowF
 
 function slowFilesOf(root: string, suite: SuiteName): SlowFile[] {
   const known = readDurations()[suite] ?? {};
-  const workers = suite === 'package' ? 1 : suite === 'long' ? 4 : isInBrowser(suite) ? 3 : 6;
+  const workers = WORKERS[suite] ?? (isInBrowser(suite) ? 3 : 6);
   return listFiles(root, suite).map((path) => {
     return { suite, path, workers, seconds: Math.min(known[path] ?? UNKNOWN_SECONDS, MAX_FILE_SECONDS) };
   });

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { join, relative, sep } from 'node:path';
+import { join, posix, relative, sep } from 'node:path';
 import { z } from 'zod';
 import { isInBrowser } from '../reports.ts';
 import type { SuiteName } from '../suites.ts';
@@ -32,7 +32,7 @@ export function durationsIn(suite: SuiteName, report: unknown, root: string): Re
     ? z
         .object({ suites: z.array(PlaywrightSuite) })
         .parse(report)
-        .suites.map((own) => ({ path: `e2e/specs/${own.file}`, ms: millisecondsOf(own) }))
+        .suites.map((own) => ({ path: posix.join('e2e/specs', own.file), ms: millisecondsOf(own) }))
     : VitestReport.parse(report).testResults.map(({ name, startTime, endTime }) => ({
         path: pathFrom(root, name),
         ms: endTime - startTime,
