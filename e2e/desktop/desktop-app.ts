@@ -118,7 +118,8 @@ export class DesktopApp {
       return this.evaluate(() => (globalThis as Saving).savedAs ?? '');
     }
     await ask();
-    const title = await screen.focused(/^Save /);
+    // The dialog opens when the file is made, and an animation takes minutes on a busy machine.
+    const title = await screen.focused(/^Save /, { withinMs: 300_000 });
     await expect(async () => {
       await screen.press('alt+s');
       await expect.poll(() => screen.windows('^Save '), { timeout: 3_000 }).toEqual([]);

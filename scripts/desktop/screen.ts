@@ -98,10 +98,10 @@ export class Screen implements AsyncDisposable {
   }
 
   /** Waits until a window with such a title has the keyboard, and returns its title. */
-  focused(title: RegExp): Promise<string> {
+  focused(title: RegExp, options: { withinMs?: number } = {}): Promise<string> {
     let seen = '';
     const look = async () => title.test((seen = await this.run('xdotool', 'getwindowfocus', 'getwindowname'))) && seen;
-    return until(`a window ${title} has the focus`, look, { lastSeen: () => seen });
+    return until(`a window ${title} has the focus`, look, { ...options, lastSeen: () => seen });
   }
 
   /** Saves a picture of the whole screen, or of one window. It needs ImageMagick. */

@@ -52,20 +52,21 @@ test('each thing has its actions on a right click and on the menu key', async ({
   await settings.put('colour', 'red');
   await (await new Objm(client).create('assets')).putBlob({ name: 'logo.txt' }, Buffer.from('logo'));
   const menu = page.getByRole('menu');
+  const main = page.getByRole('main');
+  const leave = async () => {
+    await user.press('Escape');
+    await expect(menu).toBeHidden();
+    // The focus comes back with the next frame, and a key before that reaches nothing.
+    await expect(main.locator(':focus')).toBeAttached();
+  };
   const check = async (path: string, thing: Locator, entry: RegExp) => {
     await desktop.startAgain(`jetlab://open${path}`);
     await user.click(await desktop.placeOf(thing), 3);
     await expect(menu.getByRole('menuitem', { name: entry }).first()).toBeVisible();
-    await user.press('Escape');
-    await expect(menu).toBeHidden();
+    await leave();
     await user.press('Menu');
     await expect(menu.getByRole('menuitem', { name: entry }).first()).toBeVisible();
   };
-  const leave = async () => {
-    await user.press('Escape');
-    await expect(menu).toBeHidden();
-  };
-  const main = page.getByRole('main');
   const things: [string, Locator, RegExp][] = [
     ['/cluster', app.cluster.node('n2'), /Restart/],
     ['/streams', app.streams.row('ORDERS'), /Purge/],

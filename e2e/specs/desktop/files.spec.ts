@@ -1,6 +1,7 @@
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import type { BaseWindow, OpenDialogOptions } from 'electron';
 import type { Screen } from '../../../scripts/desktop/screen.ts';
 import { Boxes } from '../../desktop/boxes.ts';
 import { DesktopApp } from '../../desktop/desktop-app.ts';
@@ -11,18 +12,30 @@ import { savedFile } from '../../pages/saved-file.ts';
 
 const SHOP = '# Ours\nversion: 1\nname: shop\nsubjects:\n  - subject: shop.order\n    kind: event\n';
 
-/** Chooses a path in the system's dialog. */
-async function choose(page: Page, user: Screen, title: string, path: string): Promise<void> {
+/**
+ * Opens the system's dialog with `keys`, and chooses a path in it. The dialog starts at that path, because it completes
+ * a typed path at random, and takes a pasted one later than the next key.
+ */
+async function choose(page: Page, user: Screen, { keys, title, path }: Record<'keys' | 'title' | 'path', string>) {
+  const desktop = DesktopApp.of(page) as DesktopApp;
+  await desktop.evaluate(({ dialog }, defaultPath) => {
+    const show = dialog.showOpenDialog.bind(dialog);
+    dialog.showOpenDialog = (async (window: BaseWindow, options: OpenDialogOptions) => {
+      const result = await show(window, { ...options, defaultPath });
+      Object.assign(globalThis, { chosen: result.filePaths });
+      return result;
+    }) as typeof show;
+  }, path);
+  const chosen = () => desktop.evaluate(() => (globalThis as { chosen?: string[] }).chosen);
+
+  await user.press(keys);
   await user.focused(new RegExp(`^${title}$`));
-  // The dialog completes a path while it is typed, and so changes it at random.
-  await DesktopApp.of(page)?.evaluate(({ clipboard }, text) => clipboard.writeText(text), path);
-  await user.press('ctrl+l');
-  await user.press('ctrl+v');
   // The button is off until the dialog has read the folder.
   await expect(async () => {
     await user.press('alt+o');
-    await expect.poll(() => user.windows(`^${title}$`), { timeout: 3_000 }).toEqual([]);
+    await expect.poll(chosen, { timeout: 3_000 }).toBeDefined();
   }).toPass();
+  expect(await chosen()).toEqual([path]);
 }
 
 test('a design opens in place: an edit goes to the file, and a change of the file shows', async ({
@@ -35,8 +48,7 @@ test('a design opens in place: an edit goes to the file, and a change of the fil
   const page = await (await startApp({ env: NO_SERVER })).window();
   await user.focused(/^Cluster/);
 
-  await user.press('ctrl+o');
-  await choose(page, user, 'Open a file', file);
+  await choose(page, user, { keys: 'ctrl+o', title: 'Open a file', path: file });
   await expect(page).toHaveURL(/\/designer\/our-shop/);
   await page.getByRole('radio', { name: 'Text' }).click();
   const text = page.getByRole('main').locator('.cm-content');
@@ -148,8 +160,7 @@ test('a folder becomes a project with a window of its own', async ({ startApp, u
   const page = await (await startApp({ env: NO_SERVER })).window();
   await user.focused(/^Cluster/);
 
-  await user.press('ctrl+shift+d');
-  await choose(page, user, 'Open a folder', folder);
+  await choose(page, user, { keys: 'ctrl+shift+d', title: 'Open a folder', path: folder });
   await page.getByRole('button', { name: 'Create jetlab.yaml' }).click();
 
   await expect.poll(() => readdir(folder)).toContain('jetlab.yaml');

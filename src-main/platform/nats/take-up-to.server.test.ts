@@ -30,8 +30,11 @@ test('a subscription with a limit leaves the messages of other subscribers on it
     await until('the limits are reached', isReached, { withinMs: 60_000 });
     await listener.flush();
 
-    publishers[0]?.publish('orders', `round ${round}`);
-    await until('the application gets a message', () => observed.has(`round ${round}`), { withinMs: 30_000 });
+    // The server's bug loses the interest for good. One message is also lost when a route reconnects on a busy machine.
+    await until('the application gets a message', () => {
+      publishers[0]?.publish('orders', `round ${round}`);
+      return observed.has(`round ${round}`);
+    });
   }
   expect(observed).toContain('round 20');
 });

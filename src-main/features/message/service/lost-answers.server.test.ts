@@ -25,11 +25,13 @@ const server = forAllTests(() => ConfiguredServer.start(''));
 const proxy = forAllTests(() => openLossyProxy(server.clientPort));
 const oracle = forAllTests(async () => {
   const client = await server.connect();
-  const manager = await jetstreamManager(client);
+  const manager = await jetstreamManager(client, { timeout: 120_000 });
   await manager.streams.add({ name: 'S', subjects: ['s.*'], allow_direct: true });
   const random = seededRandom(1);
   const noise = () => Buffer.from(Array.from({ length: 300 }, () => random() * 256));
-  await Promise.all(Array.from({ length: COUNT }, (_, i) => jetstream(client).publish(`s.${i % 5}`, noise())));
+  // All timeouts start at once, so the last ack has only what the others leave.
+  const js = jetstream(client, { timeout: 120_000 });
+  await Promise.all(Array.from({ length: COUNT }, (_, i) => js.publish(`s.${i % 5}`, noise())));
   await manager.streams.purge('S', { filter: 's.3' });
   for (const seq of [1, 2, 1_001, COUNT]) await manager.streams.deleteMessage('S', seq, false);
   return client;
