@@ -23,6 +23,9 @@ export function activityOfConsumer(name: string, all: readonly CallRecord[]): Co
   const lacksAnswer = deliveries.filter(({ outcome }) => outcome === 'redelivered' || outcome === 'unanswered');
   const late = ended('acked').filter((call) => call.endedAt !== null && hasOutlasted(call));
   const unanswered = lacksAnswer.filter((call) => hasOutlasted(call) && !done.has(keyOf(call)));
+  // The first delivery shows that a message was skipped, also if it passed the link too late to outlast `ack_wait`.
+  const overdue = new Set(unanswered.map(keyOf));
+  const ofOverdue = lacksAnswer.filter((call) => overdue.has(keyOf(call)));
   return {
     name,
     deliveries: deliveries.length,
@@ -38,7 +41,7 @@ export function activityOfConsumer(name: string, all: readonly CallRecord[]): Co
       fetchMs: fetchBefore(last, pulls),
     })),
     unanswered: sumUpDeliveries(unanswered, ({ client }) => ({
-      isSkipped: isSkipped(unanswered, answered),
+      isSkipped: isSkipped(ofOverdue, answered),
       answeredAt:
         answered.reduce((last, call) => (call.client === client ? Math.max(last, call.endedAt ?? 0) : last), 0) || null,
     })),

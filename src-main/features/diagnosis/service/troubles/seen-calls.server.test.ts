@@ -73,13 +73,19 @@ test('a fast handler behind a large pull is told to take fewer, and gets no long
 });
 
 test('a message that a handler leaves without an answer is named', async () => {
-  const own = await make('SKIPPED', {}, { ack_wait: nanos(200) }, 5);
+  const own = await make('SKIPPED', {}, { ack_wait: nanos(600_000) }, 5);
   const consumer = await (await program('parser')).js.consumers.get('SKIPPED', 'w');
   await consumer.consume({
     callback: (message) => {
       if (message.seq !== 2) message.ack();
     },
   });
+  await until('the others are acked', async () => {
+    const { delivered, num_ack_pending } = await own.info();
+    return delivered.stream_seq === 5 && num_ack_pending === 1;
+  });
+  // Only now, so that no ack is late on a busy machine.
+  await lab.manager.consumers.update('SKIPPED', 'w', { ack_wait: nanos(200) });
   await until('it came again and again', async () => (await own.info()).delivered.consumer_seq > 10);
 
   const { cause, action } = await answer('SKIPPED');
