@@ -53,7 +53,7 @@ function onServers(name: string, include: string[], exclude: string[]) {
       include,
       exclude: ['**/node_modules/**', ...exclude],
       ...withServers,
-      maxWorkers: 3 * Math.max(2, availableParallelism()),
+      maxWorkers: 2 * Math.max(2, availableParallelism()),
     },
   };
 }
@@ -111,7 +111,8 @@ const CLI = ['src-main/{cli,features/*/cli}/**/*.server.test.ts'];
 
 /**
  * Defines the test projects; `scripts/test/suites.ts` says which of them run together. Server tests use more workers
- * than there are cores, because each file has its own ports and folders and mostly waits for leader elections.
+ * than there are cores, because each file has its own ports and folders and mostly waits for leader elections. With
+ * more than two for each core, the clusters starve each other on a slow machine.
  *
  * `isolate: false` lets the test files of a worker share loaded modules. Loading them again for each file would about
  * triple the work.

@@ -32,7 +32,7 @@ export function chooseSlowFiles(root: string, env = process.env): { files: SlowF
 
 function slowFilesOf(root: string, suite: SuiteName): SlowFile[] {
   const known = readDurations()[suite] ?? {};
-  const workers = WORKERS[suite] ?? (isInBrowser(suite) ? 3 : 6);
+  const workers = WORKERS[suite] ?? (isInBrowser(suite) ? 3 : 4);
   return listFiles(root, suite).map((path) => {
     return { suite, path, workers, seconds: Math.min(known[path] ?? UNKNOWN_SECONDS, MAX_FILE_SECONDS) };
   });
