@@ -13,7 +13,7 @@ import {
 import { changedRetryFinder, MAY_BE_RETRIED } from './changed-retries.ts';
 import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
-import { judgeBackoff, shortestPauseMs } from './judge-backoff.ts';
+import { judgeBackoff, usualAckMs } from './judge-backoff.ts';
 import { addLost, isReplaced } from './judge-work.ts';
 import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
@@ -41,11 +41,11 @@ export function judgePublishes(
   const gone = judgeGone(all, stored, evidence, tally);
   const called = calledPublishersOf(evidence);
   const hasChangedRetry = changedRetryFinder(evidence.ledger.sent);
-  const pauseMs = shortestPauseMs(evidence.ledger.sent);
+  const ackMs = usualAckMs(evidence.ledger.sent);
   for (const message of messages) {
     if (gone.has(message)) continue;
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
-    judgeBackoff(message, pauseMs, tally);
+    judgeBackoff(message, ackMs, tally);
     const results = evidence.records.results.get(message.attempts.at(-1) ?? message.first);
     // Look for a retry with a changed payload only if the publish is not a worker's result. Results are matched to
     // their inputs, so their retries are recognised even if the payload has changed.

@@ -332,15 +332,17 @@ test.for([
   { ackMs: 2, pauseMs: 1, kinds: ['retry-at-once'] },
   { ackMs: 2, pauseMs: 25, kinds: [] },
   { ackMs: 60, pauseMs: 25, kinds: ['retry-at-once'] },
-  { ackMs: 300, pauseMs: 50, kinds: [] },
-])('retries after $pauseMs ms, where an ack takes $ackMs ms: $kinds', ({ ackMs, pauseMs, kinds }) => {
+  { ackMs: 300, pauseMs: 50, kinds: [], unknown: [expect.stringContaining('whether the program paused')] },
+  { ackMs: 300, pauseMs: 400, kinds: [] },
+])('retries after $pauseMs ms, where an ack takes $ackMs ms: $kinds', ({ ackMs, pauseMs, kinds, unknown = [] }) => {
   const at = (attempt: number) => 1_000 + attempt * (pauseMs + 1);
   const refused = Array.from({ length: 20 }, (_, i) =>
     sent(at(i), 7, null, { id: 'a', answer: 'refused', answeredAt: at(i) + 1 }),
   );
   const stored = sent(at(20), 7, 1, { id: 'a', answeredAt: at(20) + ackMs });
 
-  const { mistakes } = judge(evidence([...refused, stored], [entry(1, 7, { id: 'a' })]));
+  const verdict = judge(evidence([...refused, stored], [entry(1, 7, { id: 'a' })]));
 
-  expect(mistakes.map(({ kind }) => kind)).toEqual(kinds);
+  expect(verdict.mistakes.map(({ kind }) => kind)).toEqual(kinds);
+  expect(verdict.unknown).toEqual(unknown);
 });
