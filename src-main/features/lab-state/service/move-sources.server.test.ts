@@ -50,6 +50,7 @@ test('sources and mirrors continue where they were when the lab is resized', asy
     rewound: [],
   });
   await expectEachOnce('a3', 'z2');
+  await until('PURGED has copied them again', async () => (await textsOf(host, 'PURGED')).length === 3);
   await host.call('lab.resize', { size: 3 });
   await expectEachOnce('a4', 'z3');
 });
