@@ -51,7 +51,10 @@ async function fetch(stream: string, count: number): Promise<JsMsg[]> {
 /** Naks the messages that were unacked before the restore, and checks that only they and the unfetched ones come. */
 async function expectSameState(stream: string, count: number, unacked: JsMsg[]): Promise<void> {
   const info = async () => (await jetstreamManager(app)).consumers.info(stream, 'w');
-  expect(await until('the consumer answers', info)).toMatchObject({ num_ack_pending: unacked.length, num_pending: 2 });
+  // While a consumer gets its replicas, it can report no pending messages for a moment.
+  const counted = async () => info().then((now) => now.num_pending > 0 && now);
+  const state = await until('the consumer has counted its messages', counted);
+  expect(state).toMatchObject({ num_ack_pending: unacked.length, num_pending: 2 });
   for (const { msg } of unacked as unknown as { msg: { reply: string } }[]) await app.request(msg.reply, '-NAK');
   const again = await fetch(stream, unacked.length + 2);
   expect(again.map(({ seq }) => seq)).toEqual([...unacked.map(({ seq }) => seq), count - 1, count]);
