@@ -8,6 +8,7 @@ import { expect, test } from 'vitest';
 import { readAckSubject } from '#basics/nats/ack-subject.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
+import { keepStreamsFolder } from '#broker/testing/keep-streams-folder.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { version } from '#core/version.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
@@ -52,6 +53,7 @@ const LATE_MS = 1_000;
 const lab = forAllTests(async () => {
   const core = await TestCore.ready({ elections: 'quick' });
   const connection = await core.connect(['n1', 'n2', 'n3']);
+  await keepStreamsFolder(connection);
   const report = await core.call('design.apply', { design: { text: ACCOUNT }, remove: [] });
   expect(report.outcome, JSON.stringify(report)).toBe('applied');
   const as = (user: string) => core.connect(['n1'], { user, pass: user });

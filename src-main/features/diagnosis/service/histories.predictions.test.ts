@@ -1,4 +1,5 @@
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
+import { keepStreamsFolder } from '#broker/testing/keep-streams-folder.ts';
 import type { Verdict } from '../model/finding.ts';
 import {
   hasFilterEdit,
@@ -15,6 +16,7 @@ const AT_ONCE = 12;
 const MAX_ASKED = 12;
 
 const { lab, whyStream, whyConsumer } = troubleLab();
+beforeAll(() => keepStreamsFolder(lab.connection));
 
 /** The sentences with a count, by the figure of the truth that they must not exceed. */
 const CLAIMS = {

@@ -6,6 +6,7 @@ import { isJetlabError } from '#basics/errors/errors.ts';
 import { parseDuration } from '#basics/text/duration.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
+import { keepStreamsFolder } from '#broker/testing/keep-streams-folder.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
 import type { InputOf } from '#features/contracts.ts';
@@ -28,6 +29,7 @@ const tried = new Set<string>();
 const lab = forAllTests(async () => {
   const core = await TestCore.ready();
   const connection = await core.connect(['n1', 'n2', 'n3']);
+  await keepStreamsFolder(connection);
   return { core, connection, manager: await jetstreamManager(connection, { timeout: 20_000 }) };
 });
 

@@ -4,6 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
+import { keepStreamsFolder } from '#broker/testing/keep-streams-folder.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { End, Retention } from '../model/retention/retention.ts';
 
@@ -59,6 +60,7 @@ type Situation = typeof situation extends fc.Arbitrary<infer T> ? T : never;
 const lab = forAllTests(async () => {
   const core = await TestCore.ready();
   const connection = await core.connect(['n1', 'n2', 'n3']);
+  await keepStreamsFolder(connection);
   return { core, js: jetstream(connection), manager: await jetstreamManager(connection, { timeout: 20_000 }) };
 });
 

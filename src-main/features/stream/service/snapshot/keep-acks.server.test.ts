@@ -2,10 +2,11 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager, type JsMsg } from '@nats-io/jetstream';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, beforeAll, expect, test } from 'vitest';
 import { NO_LOGIN } from '#broker/cluster/login/index.ts';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
+import { keepStreamsFolder } from '#broker/testing/keep-streams-folder.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { StreamConfig } from '#features/config/model/stream/index.ts';
 import { AccountSession } from '#platform/nats/account-session.ts';
@@ -15,6 +16,7 @@ import { takeSnapshot } from './take-snapshot.ts';
 
 const lab = forAllTests(() => TestCore.ready({ elections: 'quick' }));
 const app = forAllTests(() => lab.connect());
+beforeAll(() => keepStreamsFolder(app));
 const dir = await mkdtemp(join(tmpdir(), 'jetlab-acks-'));
 afterAll(() => rm(dir, { recursive: true }));
 
