@@ -1,8 +1,8 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import { applyChange } from '#features/design/model/edit/change.ts';
 import { updateItem, updateSubjects } from '#features/design/model/edit/items.ts';
 import { LintSession } from '#features/design/model/lint/lint-session.ts';
-import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { renameToken } from '#features/design/model/move/branches.ts';
 import { parseDesign } from '#features/design/model/text/parse.ts';
 import { printDesign } from '#features/design/model/text/print.ts';

@@ -1,3 +1,4 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import {
   consumerFilters,
@@ -10,7 +11,6 @@ import {
   type PlannedSubject,
 } from '#features/design/model/document.ts';
 import { Coverage, type Capture } from '#features/design/model/match/coverage.ts';
-import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { consumerReaders } from '#features/design/model/system/consumer-readers.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { Lane, RowFacts, Take } from '../map/map-facts.ts';

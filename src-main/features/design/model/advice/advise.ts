@@ -1,3 +1,4 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset } from '#basics/subject/subject.ts';
 import {
   streamSubjects,
@@ -11,7 +12,6 @@ import { keepReaders } from '../edit/service-uses.ts';
 import { withFlows } from '../flow/with-flows.ts';
 import { sourceOf } from '../lint/fixes.ts';
 import { coveringWildcards } from '../match/covering-wildcards.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
 import { isInBranch } from '../tree/token-tree.ts';

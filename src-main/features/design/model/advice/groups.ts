@@ -1,5 +1,5 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { nanos, type Nanos } from '#basics/text/duration.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { domainsOf } from './domains.ts';
 import { USUAL_AGE, type Need, type RetentionKind } from './needs.ts';

@@ -1,6 +1,6 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import { consumerFilters, consumerName, type PlannedConsumer } from '../document.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import type { Need, RetentionKind } from './needs.ts';
 import { streamPatterns } from './stream-patterns.ts';

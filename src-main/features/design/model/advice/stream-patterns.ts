@@ -1,6 +1,6 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import { isSubset } from '#basics/subject/subject.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 
 /**

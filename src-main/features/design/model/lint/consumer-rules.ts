@@ -1,4 +1,5 @@
 import { StreamConfig } from '#basics/nats/stream-config/schema.ts';
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { canMatch, storedSubjects } from '#basics/subject/stored-subjects.ts';
 import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import {
@@ -10,7 +11,6 @@ import {
   type PlannedStream,
 } from '../document.ts';
 import { addItem, updateItem } from '../edit/items.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import type { PlannedIndex } from '../match/planned-index.ts';
 import { storedName } from '../system/routes.ts';
 import { NAME_REFUSED, partialWildcards } from './names.ts';

@@ -1,10 +1,10 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import { isSubset, subjectsCollide } from '#basics/subject/subject.ts';
 import { narrowPatterns } from '../advice/stream-patterns.ts';
 import { streamSubjects, type Design, type PlannedStream } from '../document.ts';
 import type { Change } from '../edit/change.ts';
 import { addItem, updateItem, updateSubjects } from '../edit/items.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { toPattern } from '../tokens.ts';
 import type { Fix } from './violation.ts';
 

@@ -1,10 +1,10 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import type { StreamProblem } from '#features/config/model/stream/checks/context.ts';
 import { checkNoSubjects, checkSubjects } from '#features/config/model/stream/checks/subjects.ts';
 import { withStreamDefaults } from '#features/config/model/stream/defaults.ts';
 import { streamSubjects, type Design, type PlannedStream } from '../document.ts';
 import { updateItem } from '../edit/items.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { sourceFrom } from './fixes.ts';
 import { NAME_REFUSED, partialWildcards } from './names.ts';
 import type { Fix, RuleResult, ViolationTarget } from './violation.ts';

@@ -1,10 +1,10 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset } from '#basics/subject/subject.ts';
 import { tokensOf, type Token } from '#basics/subject/tokens.ts';
 import { parseTransform, transformImage } from '#basics/subject/transform/transform.ts';
 import { streamSubjects, type Design, type Placeholder, type PlannedStream } from '../document.ts';
 import { placeholderAccepts, placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
-import { PatternIndex } from './pattern-index.ts';
 
 /** How much of a planned subject a pattern matches, taking the possible values of its placeholders into account. */
 export type Extent = 'all' | 'part' | 'none';

@@ -1,7 +1,7 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset } from '#basics/subject/subject.ts';
 import type { PlannedSubject } from '../document.ts';
 import { toPattern } from '../tokens.ts';
-import { PatternIndex } from './pattern-index.ts';
 
 /**
  * Finds the wildcard subjects in a design that merely cover other planned subjects, such as `orders.>` imported from a

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { nearMiss } from '#basics/subject/near-miss.ts';
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectIntersection } from '#basics/subject/subject-intersection.ts';
 import { isSubset, subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { caseCount } from '#broker/testing/case-count.ts';
@@ -8,7 +9,6 @@ import { emptyDesign, type Design } from '../document.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { Coverage, extentOf } from './coverage.ts';
 import { matchTest } from './match-test.ts';
-import { PatternIndex } from './pattern-index.ts';
 
 const token = fc.constantFrom('a', 'b', 'c', '*');
 const pattern = fc

@@ -1,7 +1,7 @@
 import { nearMiss } from '#basics/subject/near-miss.ts';
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import { toPattern } from '../tokens.ts';
-import { PatternIndex } from './pattern-index.ts';
 
 /**
  * The maximum number of planned subjects that `closest` compares with a filter. It first compares the subjects that

@@ -1,5 +1,5 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset } from '#basics/subject/subject.ts';
-import { PatternIndex } from './pattern-index.ts';
 
 /**
  * Removes the patterns that other patterns cover, and merges two that partly overlap into a wider one. The server

@@ -1,10 +1,10 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset } from '#basics/subject/subject.ts';
 import { tokenOf, tokensOf } from '#basics/subject/tokens.ts';
 import type { Design, Placeholder, PlannedSubject } from '../document.ts';
 import { replaceItems, type Change, type EditStep } from '../edit/change.ts';
 import { changedItems, rewriteSubjectFields, type Rewrite } from '../edit/subject-fields.ts';
 import { followSubjects } from '../flow/edit-handlers.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { placeholderAccepts, placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
 import { isInBranch } from '../tree/token-tree.ts';

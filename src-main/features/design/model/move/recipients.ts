@@ -1,3 +1,4 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectMatches } from '#basics/subject/subject.ts';
 import { tokenOf } from '#basics/subject/tokens.ts';
 import { applyTransform, parseTransform } from '#basics/subject/transform/transform.ts';
@@ -6,7 +7,6 @@ import { consumerFilters, consumerName, type Design } from '../document.ts';
 import { rewriteSubjectFields } from '../edit/subject-fields.ts';
 import { environmentNames, inEnvironment } from '../environment.ts';
 import { withFlows } from '../flow/with-flows.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { coreReaders } from '../system/core-readers.ts';
 import { MessageRoutes, routedStream } from '../system/message-routes.ts';

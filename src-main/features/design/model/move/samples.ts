@@ -1,7 +1,7 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { tokenOf } from '#basics/subject/tokens.ts';
 import type { Design, Placeholder } from '../document.ts';
 import { rewriteSubjectFields } from '../edit/subject-fields.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { placeholderAccepts, placeholdersByName, sampleSubject } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
 import { nameOf, type Renames } from './follow-subjects.ts';

@@ -1,6 +1,6 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset } from '#basics/subject/subject.ts';
 import type { Design, PlannedSubject } from '../document.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { toPattern } from '../tokens.ts';
 
 /**

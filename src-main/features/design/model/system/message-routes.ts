@@ -1,8 +1,8 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { isSubset, subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { applyTransform, parseTransform, transformImage, type Transform } from '#basics/subject/transform/transform.ts';
 import type { PlannedMapping } from '#broker/cluster/access/model/roles.ts';
 import { streamSubjects, type PlannedStream } from '../document.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { originsOf } from './routes.ts';
 
 /** A stream that gets a message. */

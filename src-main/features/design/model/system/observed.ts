@@ -1,5 +1,5 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subscriberName, type PlannedSubject } from '../document.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { toPattern } from '../tokens.ts';
 
 type Rates = readonly { subject: string; perSecond: number }[];

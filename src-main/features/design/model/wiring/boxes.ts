@@ -1,5 +1,5 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { streamSubjects } from '../document.ts';
-import { PatternIndex } from '../match/pattern-index.ts';
 import { inputsOf, type Input } from '../system/inputs.ts';
 import {
   consumerElement,

@@ -1,4 +1,4 @@
-import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import type { Stop } from '#features/design/model/system/message-routes.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { LossCause } from '../balance.ts';

@@ -1,6 +1,6 @@
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { subjectMatches, subjectsCollide } from '#basics/subject/subject.ts';
 import { subscriberName, type Design, type PlannedSubject } from '#features/design/model/document.ts';
-import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import { fieldLines } from './payload-shape.ts';
 import type { TrafficReport, TrafficRow } from './traffic.ts';

@@ -1,6 +1,6 @@
 import { statSync } from 'node:fs';
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import type { DesignTraffic } from '#features/design/model/design.ts';
-import { PatternIndex } from '#features/design/model/match/pattern-index.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
 import type { DesignFiles } from '#features/design/service/design-files.ts';
 import type { DesignReader } from '#features/design/service/design-reader.ts';
