@@ -12,8 +12,11 @@ import {
 import type { Refusal } from '../link/model/listeners.ts';
 import { SiteTimeouts } from './site-timeouts.ts';
 
-/** Gets each client's connection to a node. */
-export type OnClient = (node: string, connection: Connection, connectInfo: ConnectInfo) => void;
+/** Gets each client's connection to a node, as `LinkOptions` describes. */
+export interface ClientEvents {
+  onAccept(connection: Connection): Promise<void> | null;
+  onClient(node: string, connection: Connection, connectInfo: ConnectInfo): void;
+}
 
 /**
  * Opens the lab's links and keeps them by id. Links are the TCP proxies between servers, and between clients and a
@@ -25,12 +28,12 @@ export class OwnedLinks {
   readonly #links = new Map<string, Link>();
   readonly #lines = new Buckets();
   readonly #onRefusal: (refusal: Refusal) => void;
-  readonly #onClient: OnClient;
+  readonly #clients: ClientEvents;
   #areClientsBlocked = false;
 
-  constructor(onRefusal: (refusal: Refusal) => void, onClient: OnClient) {
+  constructor(onRefusal: (refusal: Refusal) => void, clients: ClientEvents) {
     this.#onRefusal = onRefusal;
-    this.#onClient = onClient;
+    this.#clients = clients;
   }
 
   /**
@@ -89,10 +92,11 @@ export class OwnedLinks {
     const node = spec.id.replace('client-', '');
     const link = await Link.open(spec, {
       lines: this.#lines,
-      onClient: (connection, connectInfo) => {
+      onAccept: (connection) => {
         connection.relayed = this.loginPorts.behind(connection.dialed);
-        this.#onClient(node, connection, connectInfo);
+        return this.#clients.onAccept(connection);
       },
+      onClient: (connection, connectInfo) => this.#clients.onClient(node, connection, connectInfo),
       onRefusal: this.#onRefusal,
     });
     if (spec.kind === 'client') link.setBlocked(this.#areClientsBlocked);

@@ -2,15 +2,14 @@ import { rm } from 'node:fs/promises';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { outliveErrors } from '#basics/node/process/outlive-errors.ts';
 import { labError } from '../lab/model/errors.ts';
-import { OwnedLinks, type OnClient } from './owned-links.ts';
+import { OwnedLinks, type ClientEvents } from './owned-links.ts';
 import { OwnedServers } from './owned-servers.ts';
 import { identifyProcess } from './process-identity.ts';
 import { isCancellable, Request, systemNow, ToBrokerHost, type AnyRequest, type FromBrokerHost } from './protocol.ts';
 import { RequestHandler } from './request-handler.ts';
 
 /** Reads the clients' connections, and answers the requests about them. */
-export interface Observer {
-  onClient: OnClient;
+export interface Observer extends ClientEvents {
   answer(request: AnyRequest, cancelled: AbortSignal): unknown;
 }
 
@@ -33,7 +32,7 @@ export async function serveBrokerHost(observer: Observer): Promise<void> {
     process.exit(2);
   }
 
-  const links = new OwnedLinks((refusal) => void send({ t: 'refusal', refusal }), observer.onClient);
+  const links = new OwnedLinks((refusal) => void send({ t: 'refusal', refusal }), observer);
   const servers = new OwnedServers({
     runFile,
     owners: { brokerHost: { pid: process.pid, startTime: null }, parent: { pid: Number(parentPid), startTime: null } },

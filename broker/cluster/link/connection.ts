@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
-import type { Dialed } from '#basics/node/process/socket-owner.ts';
+import type { Dialed } from '#basics/node/process/socket.ts';
 import { dialTarget, type Dial, type DialTimeouts } from './dial-target.ts';
 import { readEarly, type EarlyBytes } from './early-bytes.ts';
 import { Flow, type Tap } from './flow.ts';
@@ -76,7 +76,20 @@ export class Connection {
     this.#buckets = options.buckets;
     this.#filters = options.filters;
     this.#watch(options.dialer);
-    this.#wait();
+  }
+
+  /** Begins to read from the dialer, and connects to the target. */
+  start(): void {
+    if (this.#firstEnded !== null) return this.reset();
+    this.#waiting = { early: readEarly(this.#dialer, () => this.reset()), dial: null };
+    if (isSilent(this.#mode)) return;
+    this.#waiting.dial = dialTarget(this.#targetPort, this.#timeouts, (target) => {
+      const early = this.#waiting?.early.stop() ?? [];
+      this.#waiting = null;
+      if (target !== null) return this.#join(target, early);
+      this.#events.refused();
+      this.reset();
+    });
   }
 
   /**
@@ -157,18 +170,6 @@ export class Connection {
 
   #tapOf(direction: Direction): Tap | null {
     return nextToDialer(this.#taps?.[direction], direction);
-  }
-
-  #wait(): void {
-    this.#waiting = { early: readEarly(this.#dialer, () => this.reset()), dial: null };
-    if (isSilent(this.#mode)) return;
-    this.#waiting.dial = dialTarget(this.#targetPort, this.#timeouts, (target) => {
-      const early = this.#waiting?.early.stop() ?? [];
-      this.#waiting = null;
-      if (target !== null) return this.#join(target, early);
-      this.#events.refused();
-      this.reset();
-    });
   }
 
   #join(target: Socket, early: Buffer[]): void {

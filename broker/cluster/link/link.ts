@@ -26,6 +26,8 @@ export interface LinkOptions {
   timeouts?: DialTimeouts;
   /** The bandwidth limits that this link shares with other links. */
   lines?: Buckets;
+  /** Called for a new connection, which reaches the server only when the promise has resolved. Only for client links. */
+  onAccept?: (connection: Connection) => Promise<void> | null;
   /**
    * Called when a client has sent CONNECT, before its first byte passes; for an MQTT client, when the server has
    * answered. Only for client links.
@@ -90,7 +92,8 @@ export class Link {
    */
   static async open(spec: LinkSpec, options: LinkOptions = {}): Promise<Link> {
     const timeouts = spec.kind === 'client' ? CLIENT_TIMEOUTS : ROUTE_TIMEOUTS;
-    const link = new Link(spec, { timeouts, lines: new Buckets(), onClient() {}, onRefusal() {}, ...options });
+    const unobserved = { onAccept: () => null, onClient() {}, onRefusal() {} };
+    const link = new Link(spec, { timeouts, lines: new Buckets(), ...unobserved, ...options });
     await link.#ports.set([{ protocol: 'nats', host: LOOPBACK, port: spec.listenPort, targetPort: spec.targetPort }]);
     link.#port = link.#ports.numbers[0] ?? 0;
     return link;
@@ -213,7 +216,14 @@ export class Link {
       },
     });
     this.#connections.set(connection, entry);
-    if (isPlain && this.#spec.kind === 'client') readConnectInfo(dialer, { client: admitted, wrongProtocol: report });
+    const isClient = this.#spec.kind === 'client';
+    const start = (): void => {
+      connection.start();
+      if (isPlain && isClient) readConnectInfo(dialer, { client: admitted, wrongProtocol: report });
+    };
+    const prepared = isClient ? this.#options.onAccept(connection) : null;
+    if (prepared === null) start();
+    else void prepared.then(start);
   }
 
   #keepHalfOver(connection: Connection): void {

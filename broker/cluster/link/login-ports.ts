@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { connect, createServer, type AddressInfo, type Server, type Socket } from 'node:net';
 import { pipeline, Transform } from 'node:stream';
 import { connect as encrypt, TLSSocket } from 'node:tls';
-import type { Dialed } from '#basics/node/process/socket-owner.ts';
+import type { Dialed } from '#basics/node/process/socket.ts';
 import { loginAnswer, type Login } from '../login/index.ts';
 import { parseJson } from './connect-info.ts';
 import { FrameReader } from './frame-reader.ts';
@@ -33,7 +33,7 @@ export class LoginPorts {
   /** For each name, its listeners by the port of their client link. */
   readonly #listeners = new Map<string, Map<number, Server>>();
   /** The connections to the client links, with the login's name and the program's own socket. */
-  readonly #relays = new Map<Socket, { name: string; program: Socket }>();
+  readonly #relays = new Map<Socket, { name: string; program: Socket; target: number }>();
   #logins: readonly PortLogin[] = [];
 
   /** Serves these logins and no others. Returns the ports of each, in the order of its targets. */
@@ -47,7 +47,8 @@ export class LoginPorts {
   /** The program's own socket behind a connection that a client link has accepted; `null` if it came directly. */
   behind(dialed: Dialed | null): Dialed | null {
     const [, relay] =
-      [...this.#relays].find(([link]) => link.localPort === dialed?.from && link.remotePort === dialed?.to) ?? [];
+      this.#relays.entries().find(([link, { target }]) => target === dialed?.to && link.localPort === dialed.from) ??
+      [];
     const { remotePort: from, localPort: to } = relay?.program ?? {};
     return from === undefined || to === undefined ? null : { from, to };
   }
@@ -77,7 +78,7 @@ export class LoginPorts {
     const drop = (): void => {
       for (const socket of [program, link]) socket.destroy();
     };
-    this.#relays.set(link, { name, program });
+    this.#relays.set(link, { name, program, target });
     program.on('error', drop);
     link.on('error', drop).on('close', () => this.#relays.delete(link));
 

@@ -1,3 +1,4 @@
+import { turnTaker } from '#basics/node/wait/turn-taker.ts';
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import { formatFew } from '#basics/text/count.ts';
 import { PLAY_ACCOUNT } from '#broker/cluster/access/model/play-account.ts';
@@ -5,7 +6,7 @@ import { missingUntil, type CallLog } from '../call/call-log.ts';
 import { isProblem } from '../call/model/call.ts';
 import { kindOf } from '../call/operations.ts';
 import { levelOf, targetOf } from '../call/query/describe-call.ts';
-import { turnTaker, visitInTurns } from '../call/query/in-turns.ts';
+import { visitInTurns } from '../call/query/in-turns.ts';
 import type { CallRecord, Client } from '../call/record.ts';
 import { isInput, isPublish, Snapshot } from '../trace/snapshot.ts';
 import { Ties } from '../trace/ties.ts';

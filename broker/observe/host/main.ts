@@ -6,6 +6,7 @@ import { Request } from './requests.ts';
 
 const programs = new ObservedPrograms();
 await serveBrokerHost({
+  onAccept: (connection) => programs.expect(connection),
   onClient: (node, connection, connectInfo) => programs.add(node, connection, connectInfo),
   answer: (request, cancelled) => answer(programs, Request.parse(request), cancelled),
 });

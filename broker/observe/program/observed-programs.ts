@@ -66,6 +66,11 @@ export class ObservedPrograms {
   #ledger: HeldLedger | null = null;
   #sweeper: NodeJS.Timeout | null = null;
 
+  /** Prepares for a new connection, which reaches its server only afterwards; `null` if there is nothing to wait for. */
+  expect(connection: Connection): Promise<void> | null {
+    return this.#processNames.prepare(connection);
+  }
+
   /** Registers a client that has sent CONNECT. */
   add(node: string, connection: Connection, connectInfo: ConnectInfo): void {
     const open: Open = { client: this.#names.clientOf(node, connectInfo), connection, tap: null };

@@ -1,4 +1,4 @@
-import { ownerOfSocket, type Owner } from '#basics/node/process/index.ts';
+import { FINDS_OWNERS_QUICKLY, ownerOfSocket, type Owner } from '#basics/node/process/index.ts';
 import type { Connection } from '#broker/cluster/link/index.ts';
 import type { Client } from '../call/record.ts';
 
@@ -12,6 +12,8 @@ export class ProcessNames {
   readonly #first = new Map<number, Client>();
   /** The program of each connection name in those groups. It must stay when they reconnect in another order. */
   readonly #programs = new Map<string, string>();
+  /** The owners that were found before their connections sent CONNECT, each among the groups of that time. */
+  readonly #found = new WeakMap<Connection, { owner: Owner | null; groups: readonly number[] }>();
 
   /** Returns whether a group is new. */
   set(groups: readonly NamedGroup[]): boolean {
@@ -21,8 +23,20 @@ export class ProcessNames {
     return hasNew;
   }
 
-  ownerOf({ dialed }: Connection): Owner | null | Promise<Owner | null> {
-    return this.#groups.size > 0 && dialed !== null ? ownerOfSocket(dialed, [...this.#groups.keys()]) : null;
+  /**
+   * Looks for the owner of a new connection, if that is quick. The connection waits for it, so that its program is
+   * known from its first call, however short its life.
+   */
+  prepare(connection: Connection): Promise<void> | null {
+    const groups = [...this.#groups.keys()];
+    const finding = FINDS_OWNERS_QUICKLY ? this.#find(connection) : null;
+    return finding?.then((owner) => void this.#found.set(connection, { owner, groups })) ?? null;
+  }
+
+  ownerOf(connection: Connection): Owner | null | Promise<Owner | null> {
+    const found = this.#found.get(connection);
+    const isCurrent = found && this.#groups.keys().every((group) => found.groups.includes(group));
+    return found?.owner ?? (isCurrent ? null : this.#find(connection));
   }
 
   /** The program of a connection that has the name of its CONNECT so far; `null` if it keeps that. */
@@ -35,5 +49,9 @@ export class ProcessNames {
     const program = this.#programs.get(client.program) ?? (first?.closedAt === null ? first : client).program;
     this.#programs.set(client.program, program);
     return program;
+  }
+
+  #find({ dialed }: Connection): Promise<Owner | null> | null {
+    return this.#groups.size > 0 && dialed !== null ? ownerOfSocket(dialed, [...this.#groups.keys()]) : null;
   }
 }

@@ -1,4 +1,4 @@
-import { turnTaker } from '../call/query/in-turns.ts';
+import { turnTaker } from '#basics/node/wait/turn-taker.ts';
 import { CallRecord } from '../call/record.ts';
 import { rootsWith } from './first-causes.ts';
 import type { Tie } from './model/trace.ts';

@@ -2,4 +2,5 @@
 
 export { outliveErrors } from './outlive-errors.ts';
 export { ProcessGroup, type Launch } from './process-group.ts';
-export { ownerOfSocket, type Owner } from './socket-owner.ts';
+export { FINDS_OWNERS_QUICKLY, ownerOfSocket } from './socket-owner.ts';
+export type { Owner } from './socket.ts';

@@ -1,45 +1,21 @@
 import { execFile } from 'node:child_process';
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { promisify } from 'node:util';
+import type { Dialed, Owner } from './socket.ts';
+import { ownerInProc } from './sockets-in-proc.ts';
 
 const run = promisify(execFile);
 
-/** A connection on loopback, by the port of the client and that of the listener. */
-export interface Dialed {
-  from: number;
-  to: number;
-}
-
-/** A process, and the pid of the leader of its group. */
-export interface Owner {
-  pid: number;
-  group: number;
-}
+/** Whether `ownerOfSocket` takes only milliseconds. On other systems than Linux, it runs a command. */
+export const FINDS_OWNERS_QUICKLY = process.platform === 'linux';
 
 /**
- * Finds the process in these groups that has opened a connection; `null` if none has. On Linux the answer comes at once. On
- * other systems it takes a command, and a connection that has ended by then has no owner.
+ * Finds the process in these groups that has opened a connection; `null` if none has, or the connection has ended.
  *
  * @param groups the pids of their leaders. On Windows, a group is a process with its descendants
  */
-export function ownerOfSocket(dialed: Dialed, groups: readonly number[]): Owner | null | Promise<Owner | null> {
-  if (process.platform === 'linux') return ownerInProc(dialed, groups);
-  return (process.platform === 'win32' ? ownerOnWindows(dialed, groups) : ownerByLsof(dialed, groups)).catch(
-    () => null,
-  );
-}
-
-function ownerInProc({ from, to }: Dialed, groups: readonly number[]): Owner | null {
-  const hex = (port: number) => port.toString(16).toUpperCase().padStart(4, '0');
-  const line = new RegExp(String.raw`^ *\d+: \w+:${hex(from)} \w+:${hex(to)}(?: +\S+){6} +([1-9]\d*)`, 'm');
-  const [, inode] = line.exec(read('/proc/net/tcp')) ?? line.exec(read('/proc/net/tcp6')) ?? [];
-  if (inode === undefined) return null;
-  for (const pid of readdirSync('/proc').filter((name) => /^\d/.test(name))) {
-    // By proc(5), the group is the third field after the name, which can have spaces and parentheses.
-    const group = Number(read(`/proc/${pid}/stat`).split(') ').at(-1)?.split(' ')[2]);
-    if (groups.includes(group) && filesOf(pid).includes(`socket:[${inode}]`)) return { pid: Number(pid), group };
-  }
-  return null;
+export function ownerOfSocket(dialed: Dialed, groups: readonly number[]): Promise<Owner | null> {
+  const find = process.platform === 'linux' ? ownerInProc : process.platform === 'win32' ? ownerOnWindows : ownerByLsof;
+  return find(dialed, groups).catch(() => null);
 }
 
 /** Asks lsof, as on macOS. */
@@ -61,28 +37,4 @@ async function ownerOnWindows({ from, to }: Dialed, groups: readonly number[]): 
   const [pid = 0, ...parents] = stdout.split(/\s+/).map(Number);
   const group = [pid, ...parents].find((each) => groups.includes(each));
   return group === undefined ? null : { pid, group };
-}
-
-/** A process can end while it is read. */
-function read(path: string): string {
-  try {
-    return readFileSync(path, 'latin1');
-  } catch {
-    return '';
-  }
-}
-
-function filesOf(pid: string): string[] {
-  const target = (fd: string): string => {
-    try {
-      return readlinkSync(`/proc/${pid}/fd/${fd}`);
-    } catch {
-      return '';
-    }
-  };
-  try {
-    return readdirSync(`/proc/${pid}/fd`).map(target);
-  } catch {
-    return [];
-  }
 }

@@ -1,6 +1,8 @@
 import { apiSubjects } from '#basics/nats/api-subjects.ts';
 import { ackSubjects, flowControlSubjects } from '#basics/nats/reply-subjects.ts';
-import { isSubset } from '#basics/subject/subject.ts';
+import { turnTaker } from '#basics/node/wait/turn-taker.ts';
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
+import { hasWildcard, isSubset } from '#basics/subject/subject.ts';
 import { shapeOf } from '../../program/model/ledger.ts';
 import { missingUntil, type CallLog } from '../call-log.ts';
 import type { UsedSubjects } from '../model/used-subjects.ts';
@@ -35,7 +37,7 @@ export async function usedSubjectsOf(log: CallLog, program: string): Promise<Use
     else if (operation === 'pull' && subject.startsWith('$JS.ACK.')) return;
     else if (isSent(call)) publish.add(subject, fixedPartOf(call, name));
   });
-  return { ...used, publish: publish.list(), subscribe: subscribe.list() };
+  return { ...used, publish: await publish.list(), subscribe: await subscribe.list() };
 }
 
 function isSent({ operation, outcome, subject }: CallRecord): boolean {
@@ -95,9 +97,24 @@ class Patterns {
   }
 
   /** The patterns, without those that another includes. */
-  list(): string[] {
-    const all = [...new Set([...this.#fixed, ...[...this.#byShape.values()].map((tokens) => tokens.join('.'))])];
-    const wide = all.filter((pattern) => /[*>]/.test(pattern));
-    return all.filter((pattern) => !wide.some((other) => other !== pattern && isSubset(pattern, other))).toSorted();
+  async list(): Promise<string[]> {
+    const takeTurns = turnTaker();
+    const all = new Set(this.#fixed);
+    const wide = new PatternIndex<string>();
+    for (const tokens of this.#byShape.values()) {
+      all.add(tokens.join('.'));
+      await takeTurns();
+    }
+    for (const pattern of all) {
+      if (hasWildcard(pattern)) wide.add(pattern, pattern);
+      await takeTurns();
+    }
+    const needed: string[] = [];
+    for (const pattern of all) {
+      const includes = (other: string) => other !== pattern && isSubset(pattern, other);
+      if (!wide.colliding(pattern).values().some(includes)) needed.push(pattern);
+      await takeTurns();
+    }
+    return needed.sort();
   }
 }

@@ -1,4 +1,5 @@
-import { subjectMatches } from '#basics/subject/subject.ts';
+import { PatternIndex } from '#basics/subject/pattern-index.ts';
+import { hasWildcard } from '#basics/subject/subject.ts';
 import type { Frame } from '#broker/cluster/link/index.ts';
 import type { CallLog } from '../call-log.ts';
 import { remember } from '../open-calls.ts';
@@ -23,6 +24,7 @@ export class Subscriptions {
   readonly #onEnd: (subscription: Subscription) => void;
   readonly #bySid = new Map<string, Subscription>();
   readonly #bySubject = new Map<string, Subscription>();
+  readonly #wildcards = new PatternIndex<Subscription>();
   /** The start of the last reply subject. Most connections have one inbox for all requests. */
   #inbox: string | null = null;
   #hasDenied = false;
@@ -51,6 +53,7 @@ export class Subscriptions {
     const subscription = { sid, call, isInbox, max: Infinity };
     remember(this.#bySid, sid, subscription, MAX_SUBSCRIPTIONS);
     remember(this.#bySubject, subject, subscription, MAX_SUBSCRIPTIONS);
+    if (hasWildcard(subject) && this.#wildcards.size < MAX_SUBSCRIPTIONS) this.#wildcards.add(subject, subscription);
     return subscription;
   }
 
@@ -87,7 +90,7 @@ export class Subscriptions {
     if (this.#hasDenied || (this.#inbox !== null && reply.startsWith(this.#inbox))) return true;
     const found = this.forReply(reply)?.call.subject;
     if (found?.endsWith('.*')) this.#inbox = found.slice(0, -1);
-    return found !== undefined || [...this.#bySubject.keys()].some((pattern) => subjectMatches(reply, pattern));
+    return found !== undefined || this.#wildcards.hasColliding(reply);
   }
 
   /** Notes that a subscription takes answers or deliveries. An inbox need not begin with `_INBOX`. */
@@ -111,6 +114,7 @@ export class Subscriptions {
   #end(subscription: Subscription): void {
     const { sid, call } = subscription;
     this.#bySid.delete(sid);
+    this.#wildcards.remove(call.subject, subscription);
     if (this.#bySubject.get(call.subject) === subscription) this.#bySubject.delete(call.subject);
     call.outcome = 'unsubscribed';
     this.#log.touch(call);

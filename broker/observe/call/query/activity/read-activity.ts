@@ -1,8 +1,9 @@
+import { turnTaker } from '#basics/node/wait/turn-taker.ts';
 import { subjectMatches } from '#basics/subject/subject.ts';
 import type { CallLog } from '../../call-log.ts';
 import type { ActivityQuery, StreamActivity } from '../../model/activity.ts';
 import type { CallRecord } from '../../record.ts';
-import { turnTaker, visitInTurns } from '../in-turns.ts';
+import { visitInTurns } from '../in-turns.ts';
 import { activityOfConsumer } from './of-consumer.ts';
 import { duplicatesIn, refusalsIn } from './of-publishes.ts';
 import { replaysIn } from './replays.ts';
