@@ -46,6 +46,11 @@ export class App {
     return this.page.getByRole('dialog', { name: 'Command palette' });
   }
 
+  /** The first row of the palette, unless it is the search of messages, which any text gets. */
+  get paletteMatch(): Locator {
+    return this.palette.getByRole('option').first().filter({ hasNotText: 'in all streams and buckets' });
+  }
+
   /** Waits until three nodes are up and a stream can be created. */
   async ready(): Promise<void> {
     for (const node of ['n1', 'n2', 'n3']) await expect(this.cluster.node(node)).toHaveAccessibleName(/, Up/);
@@ -64,7 +69,7 @@ export class App {
     await this.page.keyboard.press('ControlOrMeta+k');
     await expect(this.palette.getByRole('combobox')).toBeFocused();
     await this.page.keyboard.type(words);
-    await expect(this.palette.getByRole('option').first()).toBeVisible();
+    await expect(this.paletteMatch).toBeVisible();
     await this.page.keyboard.down('Enter');
     if (!options.hold) await this.page.keyboard.up('Enter');
     await expect(this.palette).toBeHidden();

@@ -133,7 +133,7 @@ export const GROUPS: readonly CommandGroup[] = [
         'subscribe to a subject and show its messages until you press Ctrl C',
         async () => (await import('./message/cli/subscribe.ts')).subscribeCommand,
       ],
-      'messages [options] <stream>': [
+      'messages [options] [stream]': [
         'show, search, follow or export the messages of a stream, without taking any from it',
         async () => (await import('./message/cli/messages.ts')).messagesCommand,
       ],

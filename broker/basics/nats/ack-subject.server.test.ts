@@ -40,6 +40,8 @@ test.each([
     streamSeq: info.streamSequence,
     consumerSeq: info.deliverySequence,
     storedAt: Number(info.timestampNanos) / 1e6,
+    // The official client rounds it to a number.
+    storedNanos: expect.toSatisfy((digits: string) => Number(digits) === Number(info.timestampNanos)),
     pending: info.pending,
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { readAckSubject } from './ack-subject.ts';
+import { readAckSubject, storedTimeOf } from './ack-subject.ts';
 
 test('reads the delivery from both forms of an ack subject', () => {
   const facts = {
@@ -9,6 +9,7 @@ test('reads the delivery from both forms of an ack subject', () => {
     streamSeq: 17,
     consumerSeq: 5,
     storedAt: 1_795_237_200_000,
+    storedNanos: '1795237200000000000',
     pending: 3,
   };
 
@@ -27,4 +28,14 @@ test.each([
   '$JS.ACK.ORDERS.billing.a.b.c.d.e',
 ])('does not read %j as an ack subject', (subject) => {
   expect(readAckSubject(subject)).toBeNull();
+});
+
+test.each([
+  ['1795237200123456789', '2026-11-21T05:00:00.123456789Z'],
+  ['1795237200000000100', '2026-11-21T05:00:00.0000001Z'],
+  ['1795237210000000000', '2026-11-21T05:00:10Z'],
+])('the stored time %s is %s', (nanos, time) => {
+  const info = readAckSubject(`$JS.ACK.S.c.1.1.1.${nanos}.0`);
+
+  expect(info && storedTimeOf(info)).toBe(time);
 });

@@ -21,6 +21,8 @@ export interface DeliveryInfo {
   consumerSeq: number;
   /** When the stream stored the message, in milliseconds since the epoch, with a fraction. */
   storedAt: number;
+  /** The same time in nanoseconds, which have more digits than a number holds. */
+  storedNanos: string;
   /** How many messages the consumer has not delivered yet. */
   pending: number;
 }
@@ -42,7 +44,8 @@ export function readAckSubject(subject: string | undefined): DeliveryInfo | null
   const attempt = Number(tokens[at + 2]);
   const streamSeq = Number(tokens[at + 3]);
   const consumerSeq = Number(tokens[at + 4]);
-  const storedAt = Number(tokens[at + 5]) / 1e6;
+  const storedNanos = tokens[at + 5] ?? 'none';
+  const storedAt = Number(storedNanos) / 1e6;
   const pending = Number(tokens[at + 6]);
   // A token that is missing or no number makes the sum NaN.
   if (!Number.isFinite(attempt + streamSeq + consumerSeq + storedAt + pending)) return null;
@@ -53,6 +56,19 @@ export function readAckSubject(subject: string | undefined): DeliveryInfo | null
     streamSeq,
     consumerSeq,
     storedAt,
+    storedNanos,
     pending,
   };
+}
+
+/** The last second that `storedTimeOf` has formatted. Messages come in order, and `toISOString` is slow. */
+let lastSecond = { digits: '', text: '' };
+
+/** When the stream stored a message, as the JetStream API writes it: RFC 3339, with the nanoseconds that are not 0. */
+export function storedTimeOf({ storedNanos }: DeliveryInfo): string {
+  const digits = storedNanos.slice(0, -9);
+  if (digits !== lastSecond.digits)
+    lastSecond = { digits, text: new Date(Number(digits) * 1_000).toISOString().slice(0, -5) };
+  const fraction = `.${storedNanos.slice(-9)}`;
+  return `${lastSecond.text}${fraction.endsWith('0') ? fraction.replace(/\.?0+$/, '') : fraction}Z`;
 }

@@ -63,13 +63,13 @@ async function connectTo(app: App) {
   return connect({ servers: address.exec(shown)?.[0] ?? '' });
 }
 
-async function openBy({ page, palette }: App, { at, by }: DialogLocation): Promise<Locator | null> {
+async function openBy({ page, palette, paletteMatch }: App, { at, by }: DialogLocation): Promise<Locator | null> {
   await visit(page, at);
   if (typeof by === 'string') {
     await page.keyboard.press('ControlOrMeta+k');
     await expect(palette.getByRole('combobox')).toBeFocused();
     await page.keyboard.type(by);
-    await expect(palette.getByRole('option').first()).toBeVisible();
+    await expect(paletteMatch).toBeVisible();
     await page.keyboard.press('Enter');
     return null;
   }

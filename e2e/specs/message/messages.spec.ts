@@ -115,6 +115,18 @@ test('a user browses, filters and searches a large stream', async ({ app, lab })
     await expect(messages.line('4,242')).toHaveAttribute('aria-selected', 'true');
   });
 
+  await test.step('the palette finds a text in all streams', async () => {
+    await messages.line('4,243').click();
+    await app.page.keyboard.press('Control+k');
+    await app.palette.getByRole('combobox').fill('NEEDLE');
+    await app.palette.getByRole('option', { name: /^Find “NEEDLE”/ }).click();
+    const results = app.page.getByRole('dialog', { name: '“NEEDLE” in all streams and buckets' });
+    await expect(results.getByRole('status')).toHaveText('29,997 of 29,997 searched, 1 message found.');
+    await results.getByRole('row', { name: /4,242/ }).dblclick();
+    await expect(results).toBeHidden();
+    await expect(messages.line('4,242')).toHaveAttribute('aria-selected', 'true');
+  });
+
   await test.step('following shows new messages and stops when the user selects one', async () => {
     await app.page.getByRole('button', { name: 'Follow' }).click();
     await expect(messages.line('30,000')).toBeVisible();

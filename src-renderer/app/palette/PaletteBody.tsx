@@ -1,5 +1,6 @@
 import { useId, useState, type KeyboardEvent } from 'react';
 import { allOffers, isApple, useActionTools, type Offer } from '#renderer/actions/index.ts';
+import { searchAllOffers } from '#renderer/features/message/index.ts';
 import { useTopic } from '#renderer/host/use-topic.ts';
 import { useView } from '#renderer/state/view.ts';
 import { announce } from '#renderer/ui/announcer.ts';
@@ -28,8 +29,10 @@ export function PaletteBody({ onClose }: PaletteBodyProps) {
   const query = parseQuery(typed);
   // On other servers, the host lists the consumers only while somebody subscribes to them.
   useTopic(FOR_CONSUMERS.test(query.text) ? 'consumer.list' : null, { stream: null });
-  const groups =
+  const matches =
     query.scope === 'sequence' ? sequenceOffers(query.text, tools.world) : searchOffers(allOffers(tools.world), query);
+  const searches = query.scope === 'all' ? searchAllOffers(query.text, tools.world) : [];
+  const groups = [...matches, ...searches.map((offer) => ({ heading: 'Messages', results: [{ offer, ranges: [] }] }))];
   const flat = groups.flatMap((group) => group.results.map((result) => result.offer));
   const chosen = flat.find((offer) => offer.key === chosenKey) ?? flat[0];
 

@@ -1,5 +1,7 @@
 import { shellWord } from '#basics/text/shell-word.ts';
+import { textQuery } from '#features/message/model/text-query.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
+import { openDialog } from '#renderer/state/dialogs.ts';
 import { streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import type { World } from '#renderer/state/world.ts';
@@ -23,6 +25,26 @@ export const showMessages = defineAction<OnStream>({
   worksInPast: true,
   run: ({ stream }) => navigate(streamPath(stream, 'messages')),
 });
+
+const searchAll = defineAction<{ text: string }>({
+  id: 'message.searchAll',
+  icon: 'search',
+  kind: 'plain',
+  title: ({ text }) => `Find “${text}”`,
+  detail: () => 'in all streams and buckets',
+  cli: ({ text }) => `jetlab messages --search ${shellWord(text)}`,
+  reads: true,
+  async run({ text }, { host }) {
+    const { SearchAllDialog } = await import('./search/SearchAllDialog.tsx');
+    const { id } = await host.call('message.startSearch', { stream: null, query: textQuery(text) });
+    openDialog((close) => <SearchAllDialog id={id} text={text} onClose={close} />);
+  },
+});
+
+/** Returns the command palette's row that searches all messages for what the user has typed. */
+export function searchAllOffers(text: string, world: World): Offer[] {
+  return text.length >= 2 && text.length <= 1_000 && world.streams?.length ? offer(searchAll, { text }, world) : [];
+}
 
 /** Turns on `allow_direct`, so that follower replicas can serve reads too, which makes browsing fast. */
 export const allowDirect = defineAction<OnStream>({

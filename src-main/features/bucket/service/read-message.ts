@@ -1,5 +1,5 @@
 import { createInbox, headers as newHeaders, type NatsConnection } from '@nats-io/nats-core';
-import { readDirectly, storedMessage, type DirectAnswer } from '#features/message/service/direct-get.ts';
+import { readDirectly } from '#features/message/service/direct-get.ts';
 import { readFromLeader as askLeader } from '#features/message/service/leader-get.ts';
 import type { StoredMessage as Stored } from '#features/message/service/stored-message.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
@@ -98,8 +98,8 @@ async function readTraced(
     traces.push(trace);
     return trace.headers;
   };
-  const takeStored = ({ headers, data }: DirectAnswer) => {
-    const message = ofBucket(storedMessage(headers, data));
+  const takeStored = (stored: Stored) => {
+    const message = ofBucket(stored);
     if (message !== null) take(message);
   };
   try {

@@ -1,5 +1,5 @@
 import { loadMessageId, type AckRange } from '#broker/cluster/load/index.ts';
-import { readRange } from '#features/message/service/transfer/read-stream.ts';
+import { readRange } from '#features/message/service/range/read-range.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import type { RunStatus } from './run-record.ts';
@@ -57,7 +57,11 @@ export async function countMissing(account: AccountSession, run: RunStatus, rang
 async function readIds(account: AccountSession, stream: string, from: number, to: number) {
   const ids = new Map<number, string | undefined>();
   if (from > to) return ids;
-  for await (const messages of readRange(account, { stream, subject: null, from, to }, AbortSignal.timeout(READ_MS))) {
+  for await (const messages of readRange(
+    account,
+    { stream, subject: null, from, to },
+    { signal: AbortSignal.timeout(READ_MS) },
+  )) {
     for (const { seq, headers } of messages) ids.set(seq, headers.find(([name]) => name === 'Nats-Msg-Id')?.[1]);
   }
   return ids;

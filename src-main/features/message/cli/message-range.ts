@@ -31,10 +31,10 @@ export interface Range {
   to: number;
 }
 
-export function printMessage({ out }: Cli, message: WholeMessage): void {
-  const { seq, subject, time, payload } = message;
+export function printMessage({ out }: Cli, message: WholeMessage & { stream?: string }): void {
+  const { stream, seq, subject, time, payload } = message;
   out.item({ ...message, text: textOf(payload) }, (style) => [
-    `${style.strong(String(seq))}  ${subject}  ${style.faint(formatDateAndClock(Date.parse(time)))}`,
+    `${style.strong(stream === undefined ? String(seq) : `${stream} ${seq}`)}  ${subject}  ${style.faint(formatDateAndClock(Date.parse(time)))}`,
     ...contentLines(message, style),
   ]);
 }
@@ -48,7 +48,7 @@ export function printMessage({ out }: Cli, message: WholeMessage): void {
 export async function print(
   { host }: Lab,
   cli: Cli,
-  { stream, filter, from, to }: Range,
+  { stream, filter, from, to, namesStream = false }: Range & { namesStream?: boolean },
   onRead: (message: WholeMessage) => boolean = () => true,
 ): Promise<number> {
   let [count, next] = [0, from];
@@ -60,7 +60,8 @@ export async function print(
       limit: Math.min(PAGE, to - next + 1),
     });
     const wanted = messages.filter(({ seq }) => seq <= to);
-    for (const message of wanted) if (onRead(message)) printMessage(cli, message);
+    for (const message of wanted)
+      if (onRead(message)) printMessage(cli, namesStream ? { stream, ...message } : message);
     count += wanted.length;
     const last = messages.at(-1);
     if (last === undefined) break;

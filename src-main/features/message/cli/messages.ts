@@ -14,6 +14,7 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
   const sequence = integer(1, Number.MAX_SAFE_INTEGER);
   const ranges = ['from', 'to', 'since', 'until'];
   command
+    .hook('preAction', () => requireStream(command))
     .hook('preAction', () => requireOrdered(command))
     .option(
       '--last <n>',
@@ -28,7 +29,7 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
     .addOption(
       new Option(
         '--search <text>',
-        'only messages with this text in the payload or the value of a header, in any case; not with --last, --from, --to, --follow or --export',
+        'only messages with this text in the payload or the value of a header, in any case; without a stream, in all streams and buckets, and in subjects too; not with --last, --from, --to, --follow or --export',
       ).conflicts(['last', 'from', 'to', 'follow', 'export']),
     )
     .addOption(
@@ -41,11 +42,12 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
       ]),
     )
     .option(...WITH_SECRETS)
-    .action((stream: string, options: Options) =>
+    .action((stream: string | undefined, options: Options) =>
       withLab(cli(), async (lab) => {
         cli().interrupt.endWithReader();
         remarkTimes(cli(), options);
-        if (options.search !== undefined) return search(lab, cli(), stream, options.search, options);
+        if (stream === undefined || options.search !== undefined)
+          return search(lab, cli(), stream ?? null, options.search ?? '', options);
         const isWhole = options.export !== undefined || ranges.some((name) => name in options);
         const { state, config } = await lab.host.call('stream.get', { name: stream });
         const range = await rangeOf(lab, stream, state, { ...(isWhole ? {} : { last: USUAL_LAST }), ...options });
@@ -57,6 +59,11 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
           cli().out.remark(`${stream} has no such message.`);
       }),
     );
+}
+
+function requireStream(command: Command): void {
+  if (command.args.length === 0 && command.opts<Options>().search === undefined)
+    command.error("error: missing required argument 'stream'", { code: 'commander.missingArgument' });
 }
 
 /**

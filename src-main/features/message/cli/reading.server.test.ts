@@ -51,6 +51,10 @@ test.each([true, false])('prints the chosen messages of a stream with gaps (allo
     );
   }
   expect(await sequences(name, '--search', 'body 77.')).toEqual([77]);
+  expect(items(await lab.run('messages', '--json', '--search', 'body 77.'))).toContainEqual(
+    expect.objectContaining({ stream: name, seq: 77, text: 'Body 77.' }),
+  );
+  expect(await lab.run('messages')).toMatchObject({ code: 2, err: expect.stringContaining('stream') });
   expect(await sequences(name, '--since', '1h', '--last', '2')).toEqual([1_198, 1_199]);
   for (const reversed of [
     ['--from', '9', '--to', '3'],

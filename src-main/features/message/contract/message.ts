@@ -85,11 +85,11 @@ export const message = {
   }),
   /**
    * Starts a search in the host and returns its id, or the reason why the query is invalid. The topic `message.search`
-   * reports the progress.
+   * reports the progress. Without a stream, it searches all streams and buckets, and looks for a text in subjects too.
    */
   'message.startSearch': command({
     effect: 'read',
-    input: z.object({ stream: Stream, query: SearchQuery }),
+    input: z.object({ stream: Stream.nullable(), query: SearchQuery }),
     output: searchId,
   }),
   'message.stopSearch': command({ effect: 'read', input: searchId, output: z.null() }),

@@ -39,7 +39,7 @@ const catalogue = {
   }),
   'search-failed': (d: { stream: string; reason: string }) => ({
     message: `The search of ${d.stream} did not finish. ${d.reason}`,
-    help: 'Search again when the stream has a leader.',
+    help: 'Search again when each stream has a leader.',
   }),
   'read-incomplete': (d: { stream: string; counts?: { read: number; stored: number } }) => ({
     message: d.counts

@@ -121,9 +121,15 @@ export const SearchQuery = z.object({
 });
 export type SearchQuery = z.infer<typeof SearchQuery>;
 
+const SearchHit = MessageRow.extend({ stream: z.string() });
+export type SearchHit = z.infer<typeof SearchHit>;
+
 export const SearchState = z.object({
   id: z.string(),
-  stream: z.string(),
+  /** `null` for a search of all streams and buckets. */
+  stream: z.string().nullable(),
+  /** The streams that a search of all could not read to their end, each as a sentence with the reason. */
+  skipped: z.array(z.string()),
   query: SearchQuery,
   at: z.enum(['running', 'stopped', 'done', 'failed']),
   /** Why the search failed, as a sentence. */
@@ -136,7 +142,7 @@ export const SearchState = z.object({
   nextSeq: z.number(),
   /** The exact number of matches. `rows` may hold only the first of them. */
   found: z.number(),
-  rows: z.array(MessageRow),
+  rows: z.array(SearchHit),
   /** Messages whose payload could not be checked (not JSON, or larger than 4 MB). */
   unjudged: z.number(),
   perSecond: z.number(),

@@ -1,10 +1,4 @@
-import {
-  createInbox,
-  headers as newHeaders,
-  type Msg,
-  type MsgHdrs,
-  type NatsConnection,
-} from '@nats-io/transport-node';
+import { createInbox, type MsgHdrs, type NatsConnection } from '@nats-io/transport-node';
 import { translateClientError } from '#basics/errors/client-errors.ts';
 import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import { natsError } from '#basics/errors/nats-errors.ts';
@@ -12,11 +6,9 @@ import { apiSubjects } from '#basics/nats/api-subjects.ts';
 import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { messageError } from '../model/errors.ts';
+import { decodeDirectAnswer } from './decode-message.ts';
 import { readFromLeader } from './leader-get.ts';
 import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
-
-/** The response to a direct read. The server appends its own headers to those of the stored message. */
-export type DirectAnswer = Pick<Msg, 'headers' | 'data'>;
 
 export interface DirectRead {
   /**
@@ -69,7 +61,7 @@ export async function readDirectly(
   servers: Servers,
   stream: string,
   query: DirectQuery,
-  take: (answer: DirectAnswer) => void,
+  take: (message: StoredMessage) => void,
   options: DirectOptions & { first?: readonly (NodeName | null)[] } = {},
 ): Promise<DirectRead> {
   let [rest, { batch }] = [query, options];
@@ -90,7 +82,7 @@ async function readOnce(
   servers: Servers,
   stream: string,
   query: DirectQuery,
-  take: (answer: DirectAnswer) => void,
+  take: (message: StoredMessage) => void,
   options: DirectOptions & { first?: readonly (NodeName | null)[] },
 ): Promise<DirectRead | (Cut & { server: string })> {
   let connections: NatsConnection[] = servers.all(`messages of ${stream}`, options.first);
@@ -122,7 +114,7 @@ async function readOnce(
     if (!isEmpty || !(error instanceof JetlabError) || !isTransient(error)) throw error;
     return undefined;
   });
-  if (found) take(asAnswer(found));
+  if (found) take(found);
   if (found === undefined) return { pending: 0, by: 'replica', server: null, isSure: false };
   return { pending: found === null ? 0 : null, by: 'leader', server: null, isSure: true };
 }
@@ -135,7 +127,7 @@ function ask(
   { connection, isLive }: { connection: NatsConnection; isLive: () => boolean },
   stream: string,
   query: DirectQuery,
-  take: (answer: DirectAnswer) => void,
+  take: (message: StoredMessage) => void,
   { batch, silenceMs = SILENCE_MS, signal, headersFor }: DirectOptions,
 ): Promise<Answered> {
   const context = { request: `a read of ${stream}`, stream, timeoutMs: silenceMs };
@@ -149,8 +141,6 @@ function ask(
     settle(answered);
   };
   const cut = (): void => resolve({ at: 'cut', count, lastSeq });
-  // Each answer of a batch, the end marker too, names the sequence of the message before it, or 0.
-  const follows = (headers: MsgHdrs | undefined): boolean => Number(headers?.last('Nats-Last-Sequence')) === lastSeq;
   let lastReceivedAt = performance.now();
   const fail = (error: unknown): void => {
     if (count > 0) return cut();
@@ -163,21 +153,23 @@ function ask(
       if (isOver) return;
       if (error) return fail(error);
       lastReceivedAt = performance.now();
-      const { headers } = message;
-      // Recognise a stored message by its `Nats-Sequence` header, not by the lack of a status, because a stored message
-      // can have a status header of its own.
-      if (headers?.has('Nats-Sequence')) {
-        if (count === 0 && headers.last('Nats-Stream') !== stream) return resolve({ at: 'mirror' });
-        const isBatch = batch !== undefined && headers.has('Nats-Num-Pending');
-        if (isBatch && !follows(headers)) return cut();
+      // Recognise a stored message by the server's headers, not by the lack of a status, because a stored message can
+      // have a status of its own.
+      const answer = decodeDirectAnswer(message);
+      if (answer !== null) {
+        if (count === 0 && answer.stream !== stream) return resolve({ at: 'mirror' });
+        const isBatch = batch !== undefined && answer.previous !== null;
+        if (isBatch && answer.previous !== lastSeq) return cut();
         count += 1;
-        lastSeq = Number(headers.last('Nats-Sequence'));
-        take(message);
+        lastSeq = answer.message.seq;
+        take(answer.message);
         if (!isBatch) resolve({ at: 'read', pending: null });
         return;
       }
+      const { headers } = message;
       const code = headers?.code ?? 0;
-      if (code === 204 && !follows(headers)) cut();
+      // The end marker too names the sequence of the message before it.
+      if (code === 204 && Number(headers?.last('Nats-Last-Sequence')) !== lastSeq) cut();
       else if (code === 204 && count > 0) resolve({ at: 'read', pending: Number(headers?.last('Nats-Num-Pending')) });
       else if (code === 204 || code === 404) resolve({ at: 'nothing' });
       else if (code === 503) fail(natsError('no-leader', { asset: stream }));
@@ -218,16 +210,6 @@ function ask(
 
 const POLL_MS = 250;
 
-/** Converts a message that was read from the leader to the form of a direct read's response. */
-function asAnswer({ seq, subject, time, headers, data }: StoredMessage): DirectAnswer {
-  const all = newHeaders();
-  for (const [name, value] of headers) all.append(name, value);
-  all.append('Nats-Sequence', String(seq));
-  all.append('Nats-Subject', subject);
-  all.append('Nats-Time-Stamp', time);
-  return { headers: all, data };
-}
-
 export interface Batch extends DirectRead {
   messages: StoredMessage[];
 }
@@ -243,49 +225,6 @@ export async function readBatch(
   limits: { count: number; maxBytes?: number; silenceMs?: number; first?: readonly (NodeName | null)[] },
 ): Promise<Batch> {
   const messages: StoredMessage[] = [];
-  const take = ({ headers, data }: DirectAnswer): void => {
-    const stored = storedMessage(headers, data);
-    if (stored !== null) messages.push(stored);
-  };
+  const take = (message: StoredMessage): void => void messages.push(message);
   return { ...(await readDirectly(servers, stream, from, take, { ...limits, batch: limits })), messages };
-}
-
-const DIRECT_HEADERS = new Set([
-  'Nats-Stream',
-  'Nats-Subject',
-  'Nats-Sequence',
-  'Nats-Time-Stamp',
-  'Nats-Num-Pending',
-  'Nats-Last-Sequence',
-]);
-
-/**
- * Converts the response to a direct read into a stored message; `null` if the response is not a message. The server
- * appends its headers to the message's own, so the last value of a repeated name is the server's. Makes only one pass
- * over the headers, because a page has hundreds of messages.
- */
-export function storedMessage(headers: MsgHdrs | undefined, data: Uint8Array): StoredMessage | null {
-  if (!headers) return null;
-  const own: [string, string][] = [];
-  let seq = 0;
-  let subject = '';
-  let time = '';
-  for (const [name, values] of headers) {
-    const isDirect = DIRECT_HEADERS.has(name);
-    const last = values.length - 1;
-    for (const [at, value] of values.entries()) {
-      if (!isDirect || at < last) own.push([name, value]);
-      else if (name === 'Nats-Sequence') seq = Number(value);
-      else if (name === 'Nats-Subject') subject = value;
-      else if (name === 'Nats-Time-Stamp') time = value;
-    }
-  }
-  if (seq === 0) return null;
-  return { seq, subject, time, headers: own, headerBytes: headerBytesOf(own), data };
-}
-
-/** Returns the size of the headers in the protocol: the line `NATS/1.0`, a line for each header, and an empty line. */
-function headerBytesOf(headers: readonly (readonly [string, string])[]): number {
-  if (headers.length === 0) return 0;
-  return headers.reduce((sum, [name, value]) => sum + Buffer.byteLength(name) + Buffer.byteLength(value) + 4, 12);
 }

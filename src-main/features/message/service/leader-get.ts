@@ -1,5 +1,6 @@
 import { translateClientError } from '#basics/errors/client-errors.ts';
 import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
+import { decodeHeaders } from './decode-message.ts';
 import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
 
 /**
@@ -29,23 +30,11 @@ function storedOfApi(message: unknown): StoredMessage | null {
   if (typeof message !== 'object' || message === null) return null;
   const { seq, subject, time, hdrs, data } = message as Record<string, unknown>;
   if (typeof seq !== 'number' || typeof subject !== 'string' || typeof time !== 'string') return null;
-  const head = typeof hdrs === 'string' ? Buffer.from(hdrs, 'base64') : Buffer.alloc(0);
   return {
     seq,
     subject,
     time,
-    headers: parseHeaders(head.toString('utf8')),
-    headerBytes: head.length,
+    ...decodeHeaders(typeof hdrs === 'string' ? Buffer.from(hdrs, 'base64').toString() : ''),
     data: typeof data === 'string' ? Buffer.from(data, 'base64') : new Uint8Array(0),
   };
-}
-
-function parseHeaders(block: string): [string, string][] {
-  return block
-    .split('\r\n')
-    .slice(1)
-    .flatMap((line): [string, string][] => {
-      const colon = line.indexOf(':');
-      return colon < 0 ? [] : [[line.slice(0, colon), line.slice(colon + 1).trim()]];
-    });
 }

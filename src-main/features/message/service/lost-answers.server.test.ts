@@ -14,11 +14,10 @@ import { restoreSnapshot } from '#features/stream/service/snapshot/restore-snaps
 import { takeSnapshot } from '#features/stream/service/snapshot/take-snapshot.ts';
 import { AccountSession } from '#platform/nats/account-session.ts';
 import { readBatch } from './direct-get.ts';
-import { requireWhole } from './require-whole.ts';
-import type { SearchTask } from './search/protocol.ts';
-import { scanStream } from './search/scan.ts';
+import { readWholeRange } from './range/read-range.ts';
+import { requireWhole } from './range/require-whole.ts';
+import { scanRange } from './search/scan.ts';
 import { openLossyProxy, type Answer, type Fate } from './testing/lossy-proxy.ts';
-import { readWholeRange } from './transfer/read-stream.ts';
 
 const COUNT = 2_400;
 const server = forAllTests(() => ConfiguredServer.start(''));
@@ -104,14 +103,17 @@ test.each([null, 's.2'])('export and copy read every message once, with the filt
 });
 
 test.each([null, 's.2'])('a search checks every message once, with the filter %s', async (filter) => {
-  const query = { filter, text: null, regex: null, jsonPath: null, header: null, size: null, time: null };
-  const range = { from: 1, to: COUNT, begun: { from: 1, scanned: 0 } };
-  const task = { stream: 'S', query, ...range, density: 5, maxRows: COUNT, allowDirect: true } as SearchTask;
+  const range = { stream: 'S', subject: filter, from: 1, to: COUNT, allowDirect: true, begun: { from: 1, scanned: 0 } };
   const found: number[] = [];
-  const onProgress = ({ rows }: { rows: { seq: number }[] }) => found.push(...rows.map(({ seq }) => seq));
+  const notify = ({ rows }: { rows: { seq: number }[] }) => found.push(...rows.map(({ seq }) => seq));
   harmAtRandom(3);
 
-  await scanStream(account, task, () => 'match', onProgress, new AbortController().signal);
+  await scanRange(account, range, {
+    judge: () => 'match',
+    maxRows: COUNT,
+    notify,
+    signal: new AbortController().signal,
+  });
 
   expect(found).toEqual(await stored(filter));
   expect(proxy.harmed).toBeGreaterThan(0);

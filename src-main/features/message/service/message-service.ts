@@ -10,7 +10,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served, type ValueSource } from '#platform/rpc/serve.ts';
 import { message as messagePart } from '../contract/message.ts';
 import { messageError } from '../model/errors.ts';
-import { type MessagePage, type ReadFrom, type StreamFacts } from '../model/message.ts';
+import { type MessagePage, type ReadFrom, type SearchQuery, type StreamFacts } from '../model/message.ts';
 import { columnReader } from './columns.ts';
 import { readBatch } from './direct-get.ts';
 import { replicaSequences, streamFacts, withDetail } from './facts.ts';
@@ -20,6 +20,7 @@ import { messageRow } from './message-row.ts';
 import type { SchemaRegistry } from './payload/schema/schema-registry.ts';
 import { readPage } from './read-page.ts';
 import { removeMessage } from './remove-message.ts';
+import { planEverywhere, planStream, type SearchPlan } from './search/plan.ts';
 import type { SearchAccess } from './search/protocol.ts';
 import { Searches } from './search/searches.ts';
 import type { StoredMessage } from './stored-message.ts';
@@ -89,15 +90,11 @@ export class MessageService {
         this.#target.runOrNull?.pollNow();
       },
       'message.startSearch': async ({ stream, query }) => {
-        const facts = await this.#presentFacts(stream);
-        if (facts === null) throw natsError('no-leader', { asset: stream });
-        const since = query.time?.from ?? null;
-        const from = since === null ? facts.first_seq : await this.#locate(stream, facts, since, query.filter);
-        const access = this.#access(facts);
-        return { id: this.#searches.start({ facts, query, from: from ?? facts.last_seq + 1, access }) };
+        const plan = await this.#planSearch(stream, query);
+        return { id: this.#searches.start(plan, query, this.#access(stream)) };
       },
       'message.stopSearch': ({ id }) => this.#searches.stop(id),
-      'message.resumeSearch': ({ id }) => this.#searches.resume(id, (stream) => this.#access(this.#facts(stream))),
+      'message.resumeSearch': ({ id }) => this.#searches.resume(id, (stream) => this.#access(stream)),
       'message.search': ({ id }) => this.#searches.watch(id),
     });
   }
@@ -250,7 +247,16 @@ export class MessageService {
   }
 
   /** Returns the servers and the login for a search thread, with the leader first. */
-  #access(facts: StreamFacts | null): SearchAccess {
+  async #planSearch(stream: string | null, { filter, time }: SearchQuery): Promise<SearchPlan> {
+    if (stream === null) return planEverywhere(this.#target.run.account, filter);
+    const facts = await this.#presentFacts(stream);
+    if (facts === null) throw natsError('no-leader', { asset: stream });
+    const from = time?.from == null ? 1 : await this.#locate(stream, facts, time.from, filter);
+    return planStream(facts, filter, from ?? facts.last_seq + 1);
+  }
+
+  #access(stream: string | null): SearchAccess {
+    const facts = stream === null ? null : this.#facts(stream);
     const { servers, logins, pace } = this.#target.run;
     return {
       servers: servers.toSorted((a, b) => Number(b.node === facts?.leader) - Number(a.node === facts?.leader)),

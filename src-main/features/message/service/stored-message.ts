@@ -20,4 +20,4 @@ export type DirectQuery = ({ last_by_subj: string } | { seq: number } | { start_
 };
 
 /** The connections to the servers, and the JetStream API for requests to a leader. */
-export type Servers = Pick<NodeConnections, 'all' | 'isLive' | 'api'>;
+export type Servers = Pick<NodeConnections, 'all' | 'pick' | 'isLive' | 'api'>;

@@ -126,8 +126,8 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
         {start.error && <ErrorNote error={start.error} />}
         {!facts.allowDirect && (
           <Note kind="late">
-            This search is slow and loads the leader because allow_direct is off: Jetlab must ask the leader for each
-            message.
+            allow_direct is off, so this search uses a temporary consumer. Where that would remove messages or is not
+            allowed, it asks the leader for each message, which is slow.
           </Note>
         )}
       </form>
@@ -141,7 +141,12 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
               </Note>
             </div>
           )}
-          <SearchResults state={{ ...state, rows }} selected={selected} onSelect={onSelect} onShow={onShow} />
+          <SearchResults
+            state={{ ...state, rows }}
+            selected={selected === null ? null : { stream: facts.stream, seq: selected }}
+            onSelect={({ seq }) => onSelect(seq)}
+            onShow={({ seq }) => onShow(seq)}
+          />
         </>
       )}
     </>

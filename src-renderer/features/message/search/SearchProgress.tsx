@@ -9,31 +9,27 @@ import styles from '../messages.module.css';
 interface SearchProgressProps {
   state: SearchState;
   /** How many of the messages found have left the stream since. */
-  gone: number;
-  /** The stream's last sequence now. */
-  lastSeq: number;
+  gone?: number;
+  /** The stream's last sequence now. Absent for a search of all streams. */
+  lastSeq?: number;
 }
 
 /** The search's progress and result count, with Stop and Resume. */
-export function SearchProgress({ state, gone, lastSeq }: SearchProgressProps) {
+export function SearchProgress({ state, gone = 0, lastSeq }: SearchProgressProps) {
   const stop = useCall('message.stopSearch');
   const resume = useCall('message.resumeSearch');
   const { id, scanned, total, found, rows, unjudged, perSecond } = state;
   const isRunning = state.at === 'running';
-  const words = `${count(scanned)} of ${count(Math.max(total, scanned))} searched`;
+  const words = `${count(scanned)} of ${count(state.at === 'done' && lastSeq === undefined ? scanned : Math.max(total, scanned))} searched`;
   return (
     <div className={styles.progress}>
-      <Meter label="Messages searched" share={total === 0 ? 1 : scanned / total} text={words} />
+      <Meter label="Messages searched" share={total === 0 || state.at === 'done' ? 1 : scanned / total} text={words} />
       <div className="line wrap">
         <span role="status">
           {words}, {counted(found, 'message')} found
           {isRunning && perSecond > 0 && `, ${count(perSecond)} msg/s`}
           {gone > 0 && `, ${count(gone)} of them deleted since`}
-          {state.at === 'done' &&
-            (state.nextSeq > lastSeq
-              ? '. Jetlab searched the whole stream.'
-              : '. Newer messages came after the search.')}
-          {state.at === 'stopped' && `. Stopped before sequence ${count(state.nextSeq)}.`}
+          {endOf(state, lastSeq)}
         </span>
         <span className="grow" />
         {isRunning && (
@@ -49,7 +45,12 @@ export function SearchProgress({ state, gone, lastSeq }: SearchProgressProps) {
       </div>
       {state.problem && (
         <Note kind="down" title="The search was interrupted">
-          {state.problem} Press Resume to continue from sequence {count(state.nextSeq)}.
+          {state.problem} Press Resume to continue{lastSeq !== undefined && ` from sequence ${count(state.nextSeq)}`}.
+        </Note>
+      )}
+      {state.skipped.length > 0 && (
+        <Note kind="late" title="Not searched">
+          {state.skipped.join(' ')}
         </Note>
       )}
       {found > rows.length && !isRunning && (
@@ -64,4 +65,11 @@ export function SearchProgress({ state, gone, lastSeq }: SearchProgressProps) {
       )}
     </div>
   );
+}
+
+function endOf({ at, nextSeq }: SearchState, lastSeq: number | undefined): string {
+  if (at === 'stopped') return lastSeq === undefined ? '. Stopped.' : `. Stopped before sequence ${count(nextSeq)}.`;
+  if (at !== 'done') return '';
+  if (lastSeq === undefined) return '.';
+  return nextSeq > lastSeq ? '. Jetlab searched the whole stream.' : '. Newer messages came after the search.';
 }

@@ -1,4 +1,4 @@
-import type { MessageRow, SearchState } from '#features/message/model/message.ts';
+import type { SearchHit, SearchState } from '#features/message/model/message.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { DataTable, type Column } from '#renderer/ui/DataTable.tsx';
@@ -11,12 +11,12 @@ import { storedClock } from '../stored-time.ts';
 
 interface SearchResultsProps {
   state: SearchState;
-  selected: number | null;
-  onSelect: (seq: number) => void;
-  onShow: (seq: number) => void;
+  selected: Pick<SearchHit, 'stream' | 'seq'> | null;
+  onSelect: (hit: SearchHit) => void;
+  onShow: (hit: SearchHit) => void;
 }
 
-const columns: Column<MessageRow>[] = [
+const columns: Column<SearchHit>[] = [
   { id: 'seq', title: 'Seq', width: '96px', cell: (row) => <span className="mono">{count(row.seq)}</span> },
   {
     id: 'time',
@@ -44,32 +44,53 @@ const columns: Column<MessageRow>[] = [
   },
 ];
 
-/** What a search has found, oldest first. */
+const withStream: Column<SearchHit>[] = [
+  {
+    id: 'stream',
+    title: 'Stream',
+    width: 'minmax(110px, 0.7fr)',
+    cell: (row) => <SafeText text={row.stream} className="mono ellipsis" />,
+  },
+  ...columns,
+];
+
+const keyOf = ({ stream, seq }: Pick<SearchHit, 'stream' | 'seq'>): string => `${stream} ${seq}`;
+
+/** What a search has found, stream by stream and oldest first. */
 export function SearchResults({ state, selected, onSelect, onShow }: SearchResultsProps) {
+  const isEverywhere = state.stream === null;
+  const withHit = (use: (hit: SearchHit) => void) => (key: string) => {
+    const hit = state.rows.find((row) => keyOf(row) === key);
+    if (hit) use(hit);
+  };
   return (
     <div className={styles.results}>
       <DataTable
         label="Messages found"
-        columns={columns}
+        columns={isEverywhere ? withStream : columns}
         rows={state.rows}
-        keyOf={(row) => String(row.seq)}
-        selected={selected === null ? null : String(selected)}
-        onSelect={(key) => onSelect(Number(key))}
+        keyOf={keyOf}
+        selected={selected && keyOf(selected)}
+        onSelect={withHit(onSelect)}
+        {...(isEverywhere && { onEnter: withHit(onShow) })}
         sort={{ column: 'found', isDescending: false }}
         onSort={() => {}}
         rowHeight={25}
-        rowMenu={({ seq, subject }) => messageContextMenu({ stream: state.stream, seq, subject })}
+        rowMenu={({ stream, seq, subject }) =>
+          isEverywhere ? undefined : messageContextMenu({ stream, seq, subject })
+        }
         rowActions={(row) => (
-          <Button size="sm" variant="quiet" onPress={() => onShow(row.seq)}>
-            Show in stream
+          <Button size="sm" variant="quiet" onPress={() => onShow(row)}>
+            {isEverywhere ? 'Show' : 'Show in stream'}
           </Button>
         )}
-        empty={
-          <p className={cx(styles.note, styles.caption)}>
-            {state.at === 'running' ? 'No messages found yet.' : 'No message matches all conditions.'}
-          </p>
-        }
+        empty={<p className={cx(styles.note, styles.caption)}>{emptyText(state)}</p>}
       />
     </div>
   );
+}
+
+function emptyText({ at, stream, skipped }: SearchState): string {
+  if (at !== 'done' || skipped.length > 0) return 'No messages found yet.';
+  return stream === null ? 'No message has this text.' : 'No message matches all conditions.';
 }

@@ -8,6 +8,7 @@ import { checkPayload } from '#features/message/cli/remark-misfit.ts';
 import { formatMisfit, subjectOfKey } from '#features/message/model/format-schema.ts';
 import { StreamSequence, type MessageRow } from '#features/message/model/message.ts';
 import type { PayloadSource } from '#features/message/model/payload.ts';
+import { textQuery } from '#features/message/model/text-query.ts';
 import { DATA_NOTICE, fittingRows } from '../../model/answer.ts';
 import type { Call } from '../call.ts';
 import { tool } from '../tool.ts';
@@ -132,8 +133,7 @@ async function search(
   value: string,
   call: Call,
 ) {
-  const none = { regex: null, jsonPath: null, header: null, size: null, time: null };
-  const query = { ...none, filter: subject ?? null, text: { value, isCaseSensitive: false } };
+  const query = { ...textQuery(value), filter: subject ?? null };
   const { id } = await lab.host.call('message.startSearch', { stream, query });
   try {
     const state = await waitFor(

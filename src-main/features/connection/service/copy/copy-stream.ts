@@ -2,9 +2,9 @@ import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { AckWindow } from '#features/message/service/publish/ack-window.ts';
 import { headersOf } from '#features/message/service/publish/outgoing.ts';
 import { publishOne, type PublishTo } from '#features/message/service/publish/publish-one.ts';
+import { readWholeRange } from '#features/message/service/range/read-range.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
 import { isActing, takes } from '#features/message/service/transfer/check-file.ts';
-import { readWholeRange } from '#features/message/service/transfer/read-stream.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { CopiedStream, CopyPlan, LeftOut } from '../../model/copy.ts';
@@ -47,7 +47,7 @@ export async function copyMessages(options: Copying, onCopied: OnCopied): Promis
   let read = 0;
   try {
     const range = await wantedRange(source, origin, options.plan, options.max);
-    for await (const messages of range.from > range.to ? [] : readWholeRange(source, range, signal)) {
+    for await (const messages of range.from > range.to ? [] : readWholeRange(source, range, { signal })) {
       for (const message of messages) {
         if (signal.aborted) return;
         read += 1;

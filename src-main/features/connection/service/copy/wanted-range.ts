@@ -1,9 +1,9 @@
 import { isJetlabError } from '#basics/errors/errors.ts';
 import { readBatch } from '#features/message/service/direct-get.ts';
 import { readFromLeader } from '#features/message/service/leader-get.ts';
-import type { Range } from '#features/message/service/require-whole.ts';
+import { readRange } from '#features/message/service/range/read-range.ts';
+import type { Range } from '#features/message/service/range/require-whole.ts';
 import type { StoredMessage } from '#features/message/service/stored-message.ts';
-import { readRange } from '#features/message/service/transfer/read-stream.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { CopyPlan } from '../../model/copy.ts';

@@ -5,7 +5,7 @@ import type { PublishResult } from '#features/message/model/publish.ts';
 import { AckWindow } from '#features/message/service/publish/ack-window.ts';
 import { headersOf, type Outgoing } from '#features/message/service/publish/outgoing.ts';
 import { publishOne, type PublishTo } from '#features/message/service/publish/publish-one.ts';
-import { readRange } from '#features/message/service/transfer/read-stream.ts';
+import { readRange } from '#features/message/service/range/read-range.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 

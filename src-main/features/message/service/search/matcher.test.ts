@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { processorMs } from '#broker/testing/processor-time.ts';
 import type { SearchQuery } from '../../model/message.ts';
-import { matcherOf, type SearchedMessage } from './matcher.ts';
+import type { StoredMessage } from '../stored-message.ts';
+import { matcherOf } from './matcher.ts';
 
 const none: SearchQuery = {
   filter: null,
@@ -13,8 +14,8 @@ const none: SearchQuery = {
   time: null,
 };
 
-function message(data: string, headers: [string, string][] = [], time = 0): SearchedMessage {
-  return { data: Buffer.from(data), headers: () => headers, time: () => time };
+function message(data: string, headers: [string, string][] = [], time = 0): StoredMessage {
+  return { seq: 1, subject: 's', data: Buffer.from(data), headers, headerBytes: 0, time: new Date(time).toISOString() };
 }
 
 const judge = (query: Partial<SearchQuery>, ...context: Parameters<typeof message>) =>

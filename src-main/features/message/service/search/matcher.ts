@@ -3,6 +3,7 @@ import { RE2JS } from 're2js';
 import { parseExactJson } from '#basics/text/exact-json.ts';
 import { messageError } from '../../model/errors.ts';
 import type { SearchQuery } from '../../model/message.ts';
+import { asBuffer } from '../decode-message.ts';
 import { payloadJson, valuesAt } from '../json-path.ts';
 import type { StoredMessage } from '../stored-message.ts';
 
@@ -12,15 +13,7 @@ import type { StoredMessage } from '../stored-message.ts';
  */
 export type Verdict = 'match' | 'no match' | 'unjudged';
 
-type Condition = (message: SearchedMessage) => Verdict;
-
-/** A message as the search conditions see it. Its headers are parsed only if a condition needs them. */
-export interface SearchedMessage {
-  data: Uint8Array;
-  headers(): StoredMessage['headers'];
-  /** Milliseconds since the epoch. */
-  time(): number;
-}
+type Condition = (message: StoredMessage) => Verdict;
 
 /** The largest payload that is checked against a regular expression or parsed as JSON. A larger one is `unjudged`. */
 const MAX_JUDGED_BYTES = 4_194_304;
@@ -30,10 +23,10 @@ const MAX_JUDGED_BYTES = 4_194_304;
  *
  * @throws JetlabError `bad-query` with the field and the reason
  */
-export function matcherOf(query: SearchQuery): (message: SearchedMessage) => Verdict {
+export function matcherOf(query: SearchQuery, { inSubjects = false } = {}): (message: StoredMessage) => Verdict {
   const conditions = [
     query.size && sizeCondition(query.size),
-    query.text && textCondition(query.text),
+    query.text && textCondition(query.text, inSubjects),
     query.time && timeCondition(query.time),
     query.header && headerCondition(query.header),
     query.regex && regexCondition(query.regex),
@@ -58,35 +51,34 @@ function sizeCondition({ min, max }: NonNullable<SearchQuery['size']>): Conditio
 
 function timeCondition({ from, to }: NonNullable<SearchQuery['time']>): Condition {
   return (message) => {
-    const at = message.time();
+    const at = Date.parse(message.time);
     return yes(at >= (from ?? -Infinity) && at <= (to ?? Infinity));
   };
 }
 
-function textCondition({ value, isCaseSensitive }: NonNullable<SearchQuery['text']>): Condition {
+function textCondition({ value, isCaseSensitive }: NonNullable<SearchQuery['text']>, inSubjects: boolean): Condition {
   const bytes = Buffer.from(value);
   // For an ASCII search text, read the payload as Latin-1, one character per byte. For any other, decode it as UTF-8.
   const encoding = bytes.length === value.length ? 'latin1' : 'utf8';
   const wanted = isCaseSensitive ? value : value.toLowerCase();
   const isIn = (text: string) => (isCaseSensitive ? text : text.toLowerCase()).includes(wanted);
   const isInPayload = (data: Buffer) => (isCaseSensitive ? data.includes(bytes) : isIn(data.toString(encoding)));
-  return (message) => yes(isInPayload(buffer(message.data)) || message.headers().some(([, header]) => isIn(header)));
+  return ({ data, headers, subject }) =>
+    yes(isInPayload(asBuffer(data)) || headers.some(([, header]) => isIn(header)) || (inSubjects && isIn(subject)));
 }
 
 function headerCondition({ name, contains }: NonNullable<SearchQuery['header']>): Condition {
   const wanted = name.toLowerCase();
   const part = contains.toLowerCase();
   return (message) =>
-    yes(
-      message.headers().some(([match, value]) => match.toLowerCase() === wanted && value.toLowerCase().includes(part)),
-    );
+    yes(message.headers.some(([match, value]) => match.toLowerCase() === wanted && value.toLowerCase().includes(part)));
 }
 
 function regexCondition({ pattern, isCaseSensitive }: NonNullable<SearchQuery['regex']>): Condition {
   const regex = refusing('regex', () => RE2JS.compile(pattern, isCaseSensitive ? 0 : RE2JS.CASE_INSENSITIVE));
   return ({ data }) => {
     if (data.length > MAX_JUDGED_BYTES) return 'unjudged';
-    return yes(regex.matcher(buffer(data).toString('utf8')).find());
+    return yes(regex.matcher(asBuffer(data).toString('utf8')).find());
   };
 }
 
@@ -123,8 +115,4 @@ function refusing<T>(field: string, compile: () => T): T {
     const reason = error instanceof Error ? error.message : String(error);
     throw messageError('bad-query', { field, reason });
   }
-}
-
-function buffer(data: Uint8Array): Buffer {
-  return Buffer.from(data.buffer, data.byteOffset, data.length);
 }

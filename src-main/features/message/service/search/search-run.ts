@@ -1,8 +1,8 @@
-import { JetlabError } from '#basics/errors/errors.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { WorkerThread } from '#platform/worker-thread.ts';
-import type { SearchState } from '../../model/message.ts';
-import type { SearchAccess, SearchTask, SearchEvent } from './protocol.ts';
+import type { SearchQuery, SearchState } from '../../model/message.ts';
+import type { SearchPlan } from './plan.ts';
+import type { Progress, SearchAccess, SearchEvent, SearchRange, SearchTask } from './protocol.ts';
 
 /** Number of matches that a search keeps. Others are only counted. */
 export const MAX_ROWS = 2_000;
@@ -10,41 +10,32 @@ export const MAX_ROWS = 2_000;
 const STOP_GRACE_MS = 1_500;
 const THREAD_MEMORY_MB = 1_024;
 
-/** One search through the messages of a stream. It runs in a worker thread, and can be stopped and continued. */
+/** One search through one stream or all. It runs in a worker thread, and can be stopped and continued. */
 export class SearchRun {
   readonly state: Cell<SearchState>;
   readonly #entry: string;
-  readonly #task: Omit<SearchTask, 'begun' | 'maxRows' | keyof SearchAccess>;
+  /** What is left to search. A continued search gives it to a new thread. */
+  readonly #ranges: SearchRange[];
   #worker: WorkerThread<'stop', SearchEvent> | null = null;
-  /**
-   * The counts up to the last time that this search was stopped. A continued search runs in a new thread, whose counts
-   * are added to these.
-   */
-  #before = { scanned: 0, found: 0, unjudged: 0 };
-  #begunAt = 0;
+  /** When the thread began, and how many messages were checked before. */
+  #begun = { at: 0, scanned: 0 };
   #grace: NodeJS.Timeout | null = null;
 
-  constructor(options: {
-    id: string;
-    entry: string;
-    task: Omit<SearchTask, 'begun' | 'maxRows' | keyof SearchAccess>;
-    total: number;
-  }) {
-    const { task } = options;
-    this.#entry = options.entry;
-    this.#task = task;
+  constructor({ id, entry, plan, query }: { id: string; entry: string; plan: SearchPlan; query: SearchQuery }) {
+    const { ranges, ...planned } = plan;
+    this.#entry = entry;
+    this.#ranges = [...ranges];
     this.state = new Cell<SearchState>({
-      id: options.id,
-      stream: task.stream,
-      query: task.query,
+      ...planned,
+      id,
+      query,
       at: 'stopped',
       problem: null,
       scanned: 0,
       found: 0,
       unjudged: 0,
       perSecond: 0,
-      total: options.total,
-      nextSeq: task.from,
+      nextSeq: ranges[0]?.from ?? 1,
       rows: [],
     });
   }
@@ -53,13 +44,12 @@ export class SearchRun {
     const { value } = this.state;
     if (value.at === 'running' || value.at === 'done') return;
     this.#endThread();
-    this.#before = { scanned: value.scanned, found: value.found, unjudged: value.unjudged };
-    this.#begunAt = performance.now();
+    this.#begun = { at: performance.now(), scanned: value.scanned };
     const task: SearchTask = {
-      ...this.#task,
       ...access,
-      from: value.nextSeq,
-      begun: { from: this.#task.from, scanned: value.scanned },
+      query: value.query,
+      ranges: this.#ranges,
+      isEverywhere: value.stream === null,
       maxRows: MAX_ROWS - value.rows.length,
     };
     this.#worker = new WorkerThread({
@@ -83,22 +73,31 @@ export class SearchRun {
   }
 
   #reported(reported: SearchEvent): void {
-    if (reported.at === 'done') {
-      const { nextSeq } = this.state.value;
-      return this.#ended(nextSeq > this.#task.to || this.#grace === null ? 'done' : 'stopped');
-    }
-    if (reported.at === 'failed') return this.#failed(JetlabError.fromData(reported.error).message);
+    if (reported.at === 'progress') return this.#progressed(reported);
+    if (reported.at === 'ended') return this.#ended(this.#ranges.length === 0 ? 'done' : 'stopped');
+    if (reported.at === 'failed') return this.#failed(reported.error.message);
     const { value } = this.state;
-    const seconds = (performance.now() - this.#begunAt) / 1_000;
+    const over = this.#ranges.shift();
+    if (over && reported.error)
+      this.state.set({ ...value, skipped: [...value.skipped, `${over.stream}: ${reported.error.message}`] });
+  }
+
+  #progressed({ nextSeq, rows, ...counts }: Progress): void {
+    const [{ value }, [range]] = [this.state, this.#ranges];
+    if (range === undefined) return;
+    const begun = { ...range.begun, scanned: range.begun.scanned + counts.scanned };
+    this.#ranges[0] = { ...range, from: nextSeq, begun };
+    const scanned = value.scanned + counts.scanned;
+    const seconds = Math.max(performance.now() - this.#begun.at, 1) / 1_000;
     this.state.set(
       {
         ...value,
-        scanned: this.#before.scanned + reported.scanned,
-        found: this.#before.found + reported.found,
-        unjudged: this.#before.unjudged + reported.unjudged,
-        nextSeq: reported.nextSeq,
-        perSecond: Math.round(reported.scanned / Math.max(seconds, 0.001)),
-        rows: reported.rows.length === 0 ? value.rows : [...value.rows, ...reported.rows],
+        scanned,
+        found: value.found + counts.found,
+        unjudged: value.unjudged + counts.unjudged,
+        nextSeq,
+        perSecond: Math.round((scanned - this.#begun.scanned) / seconds),
+        rows: rows.length === 0 ? value.rows : [...value.rows, ...rows],
       },
       'measure',
     );

@@ -1,8 +1,9 @@
 import { randomUUID } from 'node:crypto';
 import type { ValueSource } from '#platform/rpc/serve.ts';
 import { messageError } from '../../model/errors.ts';
-import type { SearchQuery, SearchState, StreamFacts } from '../../model/message.ts';
+import type { SearchQuery, SearchState } from '../../model/message.ts';
 import { matcherOf } from './matcher.ts';
+import type { SearchPlan } from './plan.ts';
 import type { SearchAccess } from './protocol.ts';
 import { SearchRun } from './search-run.ts';
 
@@ -20,33 +21,18 @@ export class Searches {
   }
 
   /** Starts a search and returns its id. @throws JetlabError `bad-query` */
-  start(options: { facts: StreamFacts; query: SearchQuery; from: number; access: SearchAccess }): string {
+  start(plan: SearchPlan, query: SearchQuery, access: SearchAccess): string {
     // Build the matcher here only to throw for an invalid query before a thread is started.
-    matcherOf(options.query);
-    const { facts, query } = options;
+    matcherOf(query);
     const id = randomUUID();
-    const span = Math.max(1, facts.last_seq - facts.first_seq + 1);
-    const density = facts.messages / span;
-    const run = new SearchRun({
-      id,
-      entry: this.#entry,
-      task: {
-        stream: facts.stream,
-        query,
-        from: Math.max(options.from, facts.first_seq, 1),
-        to: facts.last_seq,
-        density,
-        allowDirect: facts.allowDirect,
-      },
-      total: Math.max(0, Math.round((facts.last_seq - Math.max(options.from, facts.first_seq) + 1) * density)),
-    });
+    const run = new SearchRun({ id, entry: this.#entry, plan, query });
     this.#runs.set(id, run);
     for (const [oldest, run] of this.#runs) {
       if (this.#runs.size <= MAX_KEPT) break;
       run.close();
       this.#runs.delete(oldest);
     }
-    run.start(options.access);
+    run.start(access);
     return id;
   }
 
@@ -54,7 +40,7 @@ export class Searches {
     this.#find(id).stop();
   }
 
-  resume(id: string, accessFor: (stream: string) => SearchAccess): void {
+  resume(id: string, accessFor: (stream: string | null) => SearchAccess): void {
     const run = this.#find(id);
     run.start(accessFor(run.state.value.stream));
   }

@@ -4,15 +4,15 @@ import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { waitUntil } from '#basics/node/wait/index.ts';
 import { NodeConnections } from '#platform/nats/node-connections.ts';
 import { matcherOf } from './matcher.ts';
-import type { SearchTask, SearchEvent } from './protocol.ts';
-import { scanStream } from './scan.ts';
+import type { Progress, SearchTask, SearchEvent } from './protocol.ts';
+import { scanRange } from './scan.ts';
 
 /** How long to wait for the connection to the first node, which is the stream's leader. */
 const CONNECT_MS = 2_000;
 
 /*
  * The worker thread that runs one search, on its own connections. Any message from the host asks it to stop, which it
- * does once the current range of sequences is read.
+ * does once the current batch is read.
  */
 const port = parentPort;
 if (port === null) throw new Error('this file runs as a worker thread');
@@ -21,17 +21,34 @@ const stop = new AbortController();
 port.on('message', () => stop.abort());
 
 const post = (reported: SearchEvent): void => port.postMessage(reported);
-try {
-  const judge = matcherOf(task.query);
-  const servers = new NodeConnections({ ...task, name: 'jetlab-search', subjects: [] });
-  const [first] = task.servers;
-  servers.prefer(task.servers.map(({ node }) => node));
-  await waitUntil(() => !first || servers.liveOn(first.node) !== null, { timeoutMs: CONNECT_MS, everyMs: 5 });
-  await scanStream(servers, task, judge, post, stop.signal);
-  await servers.close();
-  post({ at: 'done' });
-} catch (error) {
-  const known = translateClientError(error, { request: `the search of ${task.stream}`, stream: task.stream });
-  post({ at: 'failed', error: toErrorData(known, 'message.search') });
-}
+const servers = new NodeConnections({ ...task, name: 'jetlab-search', subjects: [] });
+const [first] = task.servers;
+servers.prefer(task.servers.map(({ node }) => node));
+await waitUntil(() => !first || servers.liveOn(first.node) !== null, { timeoutMs: CONNECT_MS, everyMs: 5 });
+const end = await searchRanges();
+await servers.close();
+post(end);
 port.close();
+
+async function searchRanges(): Promise<SearchEvent> {
+  const judge = matcherOf(task.query, { inSubjects: task.isEverywhere });
+  let { maxRows } = task;
+  const notify = (progress: Progress): void => {
+    maxRows -= progress.rows.length;
+    post({ at: 'progress', ...progress });
+  };
+  for (const range of task.ranges) {
+    try {
+      if (!(await scanRange(servers, range, { judge, maxRows, notify, signal: stop.signal }))) break;
+      post({ at: 'next', error: null });
+    } catch (thrown) {
+      // A stop also ends the wait for a leader.
+      if (stop.signal.aborted) break;
+      const known = translateClientError(thrown, { request: `the search of ${range.stream}`, stream: range.stream });
+      const error = toErrorData(known, 'message.search');
+      if (!task.isEverywhere) return { at: 'failed', error };
+      post({ at: 'next', error });
+    }
+  }
+  return { at: 'ended' };
+}

@@ -3,10 +3,10 @@ import { createWriteStream } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { CSV_BOM } from '#basics/text/csv.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import type { Range } from '../require-whole.ts';
+import { readWholeRange } from '../range/read-range.ts';
+import type { Range } from '../range/require-whole.ts';
 import type { ExportMask } from '../secret-values.ts';
 import { CSV_HEAD, writeCsv, writeLine } from './message-line.ts';
-import { readWholeRange } from './read-stream.ts';
 import type { Job } from './transfer-job.ts';
 
 /** How many characters to write at once. Writing a whole batch as one string is slower. */
@@ -32,7 +32,7 @@ export async function exportStream(
   };
   try {
     if (options.format === 'csv') await write(`${CSV_BOM}${CSV_HEAD}\n`);
-    for await (const messages of readWholeRange(account, options, job.signal)) {
+    for await (const messages of readWholeRange(account, options, { signal: job.signal })) {
       if (job.signal.aborted) break;
       let text = '';
       for (const message of messages) {

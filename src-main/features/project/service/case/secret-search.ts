@@ -5,8 +5,8 @@ import { encodingOf } from '#basics/text/file-text.ts';
 import type { LabAccess } from '#broker/cluster/access/model/lab-access.ts';
 import type { Mask } from '#features/connection/service/copy/mask.ts';
 import { SECRET_NAME } from '#features/message/model/secret-name.ts';
+import { readWholeRange } from '#features/message/service/range/read-range.ts';
 import type { SecretValue } from '#features/message/service/secret-values.ts';
-import { readWholeRange } from '#features/message/service/transfer/read-stream.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import type { Target } from '#features/target/service/target.ts';
 

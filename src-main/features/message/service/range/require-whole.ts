@@ -1,6 +1,6 @@
 import { pollUntil } from '#basics/node/wait/index.ts';
-import { messageError } from '../model/errors.ts';
-import type { Servers } from './stored-message.ts';
+import { messageError } from '../../model/errors.ts';
+import type { Servers } from '../stored-message.ts';
 
 /** A replica can delete a message a moment before its leader does, so a shortfall must last. */
 const SETTLING = { timeoutMs: 1_000, everyMs: 250 };
