@@ -7,11 +7,13 @@ import { ensureBuilt } from '../launch/built-app.ts';
 import { agrees } from './agrees.ts';
 import { appKilled } from './app-killed.ts';
 import { audit } from './audit.ts';
+import { bulkReads } from './bulk-reads.ts';
 import { callsMemory } from './calls-memory.ts';
 import { callsPage } from './calls-page.ts';
 import { calls } from './calls.ts';
 import { checker } from './checker.ts';
 import { commands } from './commands.ts';
+import { connections } from './connections.ts';
 import { designMap, designPage } from './design-page.ts';
 import { design } from './design.ts';
 import { desktop } from './desktop.ts';
@@ -31,6 +33,7 @@ import { objects } from './objects.ts';
 import { otherClusters } from './other-clusters.ts';
 import { play } from './play.ts';
 import { programs } from './programs.ts';
+import { missesIn } from './ratio.ts';
 import { recording } from './recording.ts';
 import { replaceNode } from './replace-node.ts';
 import { requests } from './requests.ts';
@@ -46,6 +49,7 @@ import { upAgain } from './up-again.ts';
 
 /*
  *   npm run bench [-- NAME…] [--quick]     figures as JSON, also in bench-results/
+ *   npm run bench -- quick                 the ratios that a change loses most easily, in five minutes
  *
  * If a benchmark fails, the report gives the reason, the other benchmarks keep their figures, and the exit code is 1.
  * Ratios compare figures of the same run, so keep the machine otherwise idle. --quick only tests that a benchmark runs.
@@ -108,6 +112,8 @@ const measures: Record<string, () => Promise<object>> = {
     messages(
       quick ? { count: 100_000, jumps: 40, scrollSeconds: 3 } : { count: 10_000_000, jumps: 300, scrollSeconds: 10 },
     ),
+  'bulk-reads': () => bulkReads(quick ? { rounds: 1, count: 20_000 } : { rounds: 3, count: 300_000 }),
+  connections: () => connections(quick ? { rounds: 1, count: 100 } : { rounds: 5, count: 1_000 }),
   'live-tail': () => liveTail({ seconds: quick ? 6 : 60 }),
   history: () => history({ hours: quick ? 0.1 : 1 }),
   requests: () => requests({ files: 3_000, rounds: quick ? 2 : 10 }),
@@ -120,7 +126,9 @@ const measures: Record<string, () => Promise<object>> = {
   'calls-memory': () => callsMemory({ minutes: quick ? 0.2 : 60 }),
 };
 
-const wanted = positionals.length === 0 ? Object.keys(measures) : positionals;
+const QUICK = ['bulk-reads', 'connections'];
+const named = positionals.flatMap((name) => (name === 'quick' ? QUICK : name));
+const wanted = named.length === 0 ? Object.keys(measures) : named;
 const unknown = wanted.filter((name) => !Object.hasOwn(measures, name));
 if (unknown.length > 0) {
   console.error(`No measure ${unknown.join(', ')}. There are: ${Object.keys(measures).join(', ')}.`);
@@ -162,6 +170,8 @@ for (const name of wanted) {
   await writeFile(file, JSON.stringify(report, null, 2));
 }
 console.log(JSON.stringify(report, null, 2));
+for (const miss of Object.entries(report.figures).flatMap(([name, figures]) => missesIn(name, figures)))
+  console.error(`Missed: ${miss}`);
 if (failed.length > 0) console.error(`Failed: ${failed.join(', ')}.`);
 // Exit explicitly, because a failed measurement can leave a timer or a connection that would keep this process running.
 process.exit(failed.length > 0 ? 1 : 0);

@@ -1,11 +1,10 @@
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { jetstreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import type { Page } from '@playwright/test';
 import { cacheDir } from '#broker/cluster/provision/index.ts';
 import { until } from '#broker/testing/index.ts';
-import type { SearchState } from '#features/message/model/message.ts';
 import { openBrowser } from './open-browser.ts';
 import { WebLab } from './web-lab.ts';
 
@@ -14,7 +13,7 @@ const BYTES = 256;
 const PAGE = 200;
 
 /**
- * Measures browsing and searching a large stream through the host, compared in alternating rounds with a bare client
+ * Measures browsing a large stream through the host, compared in alternating rounds with a bare client
  * that does the same reads. The stream (R1, file, 256 B) is built once for each size and kept in the cache folder.
  */
 export async function messages(options: { count: number; jumps: number; scrollSeconds: number }): Promise<object> {
@@ -30,7 +29,6 @@ export async function messages(options: { count: number; jumps: number; scrollSe
   return {
     messages: { count: options.count, bytes: BYTES, page: PAGE },
     page: await pages(lab, bare, options),
-    search: await search(lab, bare, options.count),
     scroll: await scroll(lab, options),
   };
 }
@@ -98,40 +96,6 @@ async function pages(lab: WebLab, bare: NatsConnection, options: { count: number
     ratioOfMedians: round(quantile(host, 0.5) / quantile(client, 0.5)),
     ratioOfP95: round(quantile(host, 0.95) / quantile(client, 0.95)),
     wanted: 'ratio of p95 ≤ 1.5, p95 < 150 ms',
-  };
-}
-
-async function search(lab: WebLab, bare: NatsConnection, count: number): Promise<object> {
-  const some = Math.min(count, 1_000_000);
-  const none = { filter: null, regex: null, jsonPath: null, header: null, size: null, time: null };
-  const consumer = await jetstream(bare).consumers.get(STREAM);
-  const bareAt = performance.now();
-  let read = 0;
-  const delivered = await consumer.consume({ max_messages: 5_000 });
-  for await (const _ of delivered) {
-    read += 1;
-    if (read === some) break;
-  }
-  const barePerSecond = read / ((performance.now() - bareAt) / 1_000);
-  await delivered.close();
-
-  const at = performance.now();
-  const { id } = await lab.control.call('message.startSearch', {
-    stream: STREAM,
-    query: { ...none, text: { value: 'no message has this', isCaseSensitive: true } },
-  });
-  let state: SearchState | null = null;
-  const stop = lab.control.watch('message.search', { id }, (value) => (state = value));
-  const done = await until('the search is done', () => (state?.at === 'running' ? null : state), { withinMs: 600_000 });
-  stop();
-  const perSecond = done.scanned / ((performance.now() - at) / 1_000);
-  if (done.at !== 'done' || done.scanned !== count)
-    throw new Error(`the search ended at ${done.scanned}: ${done.problem}`);
-  return {
-    perSecond: Math.round(perSecond),
-    bareOrderedConsumerPerSecond: Math.round(barePerSecond),
-    ratio: round(perSecond / barePerSecond),
-    wanted: '≥ 200,000 msg/s or ratio ≥ 0.8',
   };
 }
 

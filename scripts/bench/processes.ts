@@ -22,6 +22,11 @@ export function listProcesses(): ProcessFigures[] {
   });
 }
 
+/** The pid of the leader of this process's group. */
+export function ownGroup(): number {
+  return Number(execFileSync('ps', ['-o', 'pgid=', '-p', String(process.pid)], { encoding: 'utf8' }));
+}
+
 /** A process and its descendants. */
 export function familyOf(pid: number): ProcessFigures[] {
   const all = listProcesses();

@@ -11,8 +11,8 @@ const PAYLOAD = new Uint8Array(256).fill(120);
 const WINDOW = 256;
 
 /**
- * Exports a stream of three replicas to a file and imports it again. The baseline is a bare client that reads and
- * publishes as many messages, with as many pending acks.
+ * Imports an exported file into a stream of three replicas. The baseline is a bare client that publishes as many
+ * messages, with as many pending acks.
  */
 export async function transfer({ messages }: { messages: number }): Promise<object> {
   using folder = tempFolder('jetlab-transfer-');
@@ -33,7 +33,6 @@ export async function transfer({ messages }: { messages: number }): Promise<obje
   await publishAll(client, 'OUT', messages);
   const whole = { stream: 'OUT', format: 'ndjson' as const, subject: null, from: null, to: null };
   const out = await ended((await lab.control.call('transfer.export', whole)).id);
-  const barePerSecond = await readAll(client, 'OUT', messages);
   const path = join(folder.path, 'transfers', out.file);
   const { size } = await stat(path);
   await writeFile(path, (await readFile(path, 'utf8')).replaceAll('"OUT.', '"IN.'));
@@ -47,7 +46,6 @@ export async function transfer({ messages }: { messages: number }): Promise<obje
     messages,
     payload: PAYLOAD.length,
     fileBytes: size,
-    export: { ...rate(out), bareReadPerSecond: barePerSecond, ratio: ratio(rate(out).perSecond, barePerSecond) },
     dryRun: rate(check),
     import: {
       ...rate(back),
@@ -76,16 +74,5 @@ async function publishAll(client: NatsConnection, stream: string, count: number)
     while (sent < count) await js.publish(`${stream}.${sent++ % 100}`, PAYLOAD, { timeout: 20_000 });
   };
   await Promise.all(Array.from({ length: WINDOW }, worker));
-  return Math.round((count * 1_000) / (performance.now() - startedAt));
-}
-
-async function readAll(client: NatsConnection, stream: string, count: number): Promise<number> {
-  const consumer = await jetstream(client).consumers.get(stream);
-  const startedAt = performance.now();
-  let read = 0;
-  for await (const _ of await consumer.consume({ max_messages: 2_000 })) {
-    read++;
-    if (read === count) break;
-  }
   return Math.round((count * 1_000) / (performance.now() - startedAt));
 }
