@@ -68,6 +68,19 @@ test.each([true, false])('prints the chosen messages of a stream with gaps (allo
   expect((await lab.run('messages', name, '--export', 'ndjson')).out.trimEnd().split('\n')).toHaveLength(stored.length);
 });
 
+test('Ctrl C stops a search with 130', async () => {
+  await using client = await open();
+  await (await jetstreamManager(client)).streams.add({ name: 'HITS', subjects: ['hits'], allow_direct: true });
+  const js = jetstream(client, { timeout: 60_000 });
+  // More than a pipe holds, so the command cannot end before the signal.
+  await Promise.all(Array.from({ length: 200 }, () => js.publish('hits', 'hit '.repeat(2_500))));
+
+  const searching = lab.start('messages', '--json', '--search', 'hit hit');
+  searching.child.stdout?.once('data', () => searching.interrupt());
+
+  expect(await searching.ended()).toMatchObject({ code: 130, err: expect.stringContaining('Stopped after') });
+});
+
 test('follows a work queue without taking from it, and `consumer next` takes one message', async () => {
   await using client = await open();
   const manager = await jetstreamManager(client);

@@ -1,5 +1,6 @@
 import { formatCount, formatCountOf } from '#basics/text/count.ts';
 import type { Cli } from '#cli/cli.ts';
+import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, type Lab } from '#cli/lab.ts';
 import { messageError } from '../model/errors.ts';
 import type { SearchState } from '../model/message.ts';
@@ -22,8 +23,12 @@ export async function search(
       : { from: since ?? null, to: until === undefined ? null : until - 1 };
   const query = { ...textQuery(text), filter: subject ?? null, time };
   const { id } = await lab.host.call('message.startSearch', { stream, query });
-  // If the host is gone, the wait below says so.
-  void cli.interrupt.requested().then(() => lab.host.call('message.stopSearch', { id }).catch(() => null));
+  let isInterrupted = false;
+  void cli.interrupt.requested().then(() => {
+    isInterrupted = true;
+    // If the host is gone, the wait below says so.
+    return lab.host.call('message.stopSearch', { id }).catch(() => null);
+  });
 
   let [printed, remarkedAt] = [0, performance.now()];
   const isDue = (): boolean => performance.now() - remarkedAt >= PROGRESS_MS;
@@ -31,8 +36,13 @@ export async function search(
   for (;;) {
     const state = await waitFor(lab, 'message.search', { id }, hasNews, { ...JOB, what: 'The search' });
     for (const { stream: holder, seq } of state?.rows.slice(printed) ?? []) {
+      if (isInterrupted) break;
       await print(lab, cli, { stream: holder, filter: null, from: seq, to: seq, namesStream: stream === null });
       printed += 1;
+    }
+    if (isInterrupted) {
+      process.exitCode = EXIT.interrupted;
+      return cli.out.remark(`Stopped after ${formatCountOf(state?.scanned ?? 0, 'message')}.`);
     }
     if (state?.at !== 'running') return conclude(cli, stream ?? 'all streams', state);
     if (!isDue()) continue;
