@@ -11,6 +11,8 @@ import { faultError } from '../model/fault-errors.ts';
 import { onNodes, startStopped } from './on-nodes.ts';
 
 const READY_MS = 60_000;
+/** Now and then, a node that goes back to 2.10 does not catch up with the meta leader until it is restarted again. */
+const STUCK = { release: '2.10.', afterMs: 20_000 };
 const POLL_MS = 50;
 
 /**
@@ -30,7 +32,7 @@ export const clusterRollingRestart = defineFault({
     const { version } = recipe;
     const release = version === undefined ? null : await context.useServer(target.nodes, version);
     const halt = new AbortController();
-    const rolled = roll(context, target.nodes, by, halt.signal).then(
+    const rolled = roll(context, target.nodes, { by, release, halt: halt.signal }).then(
       () => null,
       (error: unknown) => (error instanceof Error ? error.message : String(error)),
     );
@@ -51,21 +53,24 @@ export const clusterRollingRestart = defineFault({
   },
 });
 
-async function roll(context: FaultContext, nodes: readonly NodeName[], by: Actor, halt: AbortSignal): Promise<void> {
+async function roll(
+  context: FaultContext,
+  nodes: readonly NodeName[],
+  { by, release, halt }: { by: Actor; release: string | null; halt: AbortSignal },
+): Promise<void> {
+  const stateAfter = (node: NodeName, timeoutMs: number) =>
+    pollUntil(
+      () => context.node(node).state.at,
+      (state) => state === 'ready',
+      { timeoutMs, everyMs: POLL_MS, signal: halt },
+    );
   for (const [i, node] of nodes.entries()) {
     if (halt.aborted) throw new Error(`Jetlab stopped it before it restarted ${nodes.slice(i).join(', ')}.`);
     await context.node(node).restart(by);
-    await untilReady(context, node, halt);
+    const isStuck = release?.startsWith(STUCK.release) && (await stateAfter(node, STUCK.afterMs)) === 'joining';
+    if (isStuck && !halt.aborted) await context.node(node).restart(by);
+    const at = await stateAfter(node, READY_MS);
+    if (at !== 'ready' && !halt.aborted)
+      throw new Error(`${node} was not ready ${READY_MS / 1_000} s after its restart: ${at}.`);
   }
-}
-
-async function untilReady(context: FaultContext, node: NodeName, halt: AbortSignal): Promise<void> {
-  const polling = { timeoutMs: READY_MS, everyMs: POLL_MS, signal: halt };
-  const at = await pollUntil(
-    () => context.node(node).state.at,
-    (state) => state === 'ready',
-    polling,
-  );
-  if (at === 'ready' || halt.aborted) return;
-  throw new Error(`${node} was not ready ${READY_MS / 1_000} s after its restart: ${at}.`);
 }
