@@ -24,6 +24,8 @@ interface Known {
   term: number | null;
   /** A leader that the monitor ports have shown, but no advisory has announced yet. */
   unannounced: { leader: NodeName; since: number } | null;
+  /** The time of an election that was recorded from the monitor ports. Its advisory can still arrive. */
+  polledAt: number | null;
   /** When the leader's node went down; `null` while it runs. */
   leaderDownAt: number | null;
   /** The id of the election event whose term is still unknown. */
@@ -71,10 +73,12 @@ export class GroupRecorder {
     const { group, leader, at } = advisory;
     if (group === null || leader === null) return;
     const known = this.#knownOf(group);
-    // Find the former leader. It can be a node that the monitor ports have shown as leader, but that no advisory has
-    // announced.
-    const shown = known.unannounced?.leader;
-    const from = before?.leader ?? (shown === undefined || shown === leader ? known.leader : shown);
+    const { polledAt } = known;
+    known.polledAt = null;
+    if (leader === known.leader && polledAt !== null && at - polledAt < ADVISORY_WITHIN_MS) return;
+    // The monitor ports can show the former leader, which no advisory may have announced, or already the new one.
+    const shown = before?.leader ?? known.unannounced?.leader;
+    const from = shown === undefined || (shown === leader && known.unannounced !== null) ? known.leader : shown;
     if (before !== null) this.#labels.set(group, before.label);
     const event = this.#addElection({ group, from, to: leader, at, previousTerm: known.term, seen: 'advisory' });
     known.withoutTerm = event.id;
@@ -147,7 +151,13 @@ export class GroupRecorder {
       seen: 'monitor',
     });
     this.#learnTerm(event.id, group.term);
-    Object.assign(known, { leader: group.leader, term: group.term, unannounced: null, withoutTerm: null });
+    Object.assign(known, {
+      leader: group.leader,
+      term: group.term,
+      unannounced: null,
+      withoutTerm: null,
+      polledAt: since,
+    });
   }
 
   #addElection(e: {
@@ -274,6 +284,7 @@ export class GroupRecorder {
       leader: null,
       term: null,
       unannounced: null,
+      polledAt: null,
       leaderDownAt: null,
       withoutTerm: null,
       quorum: { at: 'unknown' },

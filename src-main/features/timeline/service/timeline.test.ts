@@ -166,6 +166,35 @@ describe('elections', () => {
     });
   });
 
+  test.each([0, 1, 2, 3, 4])('records an election once, with its former leader, if %i polls show it first', (polls) => {
+    running();
+    faults.begun(madeKill('n1'));
+    lab.onNodeState('n1', killed(), ready, 'app');
+    const before = events().length;
+    const poll = (polled: RaftGroup): RaftGroup => {
+      later += 1_000;
+      lab.onGroups([polled]);
+      return polled;
+    };
+
+    let shown = poll(group({ leader: null }));
+    for (let i = 0; i < polls; i += 1) shown = poll(group({ leader: 'n3', term: 13 }));
+    lab.onElected(advisory({ leader: 'n3', at: Date.now() + later }), shown);
+    for (let i = 0; i < 3; i += 1) poll(group({ leader: 'n3', term: 13 }));
+
+    expect(events().slice(before)).toMatchObject([
+      { kind: 'leader.elected', causeId: last('node.kill')?.id, facts: { from: 'n1', to: 'n3', term: 13 } },
+    ]);
+  });
+
+  test('records that a leader was elected again', () => {
+    running();
+
+    lab.onElected(advisory({ leader: 'n1' }), group());
+
+    expect(last('leader.elected')?.facts).toMatchObject({ from: 'n1', to: 'n1', previousTerm: 12 });
+  });
+
   test('an asset with one replica has no elections', () => {
     running();
     const before = events().length;
