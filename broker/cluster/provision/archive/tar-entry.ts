@@ -1,6 +1,7 @@
 import { promisify } from 'node:util';
 import { gunzip } from 'node:zlib';
 import { tarEntries } from '#basics/bytes/tar.ts';
+import { asBuffer } from '#basics/node/as-buffer.ts';
 import { ArchiveError, baseNameOf, MAX_ENTRY_BYTES } from './archive-entry.ts';
 
 /** Returns the content of the file named `baseName` from a .tar.gz, whichever folder the file is in. */
@@ -19,7 +20,7 @@ export function readTarEntry(tar: Buffer, baseName: string): Buffer {
     const isFile = type === '0' || type === '';
     if (!isFile || baseNameOf(name) !== baseName) continue;
     if (bytes.length < size) throw new ArchiveError(`${baseName} is incomplete`);
-    return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
+    return asBuffer(bytes);
   }
   throw new ArchiveError(`the archive does not contain ${baseName}`);
 }

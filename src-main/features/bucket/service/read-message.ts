@@ -1,7 +1,7 @@
 import { createInbox, headers as newHeaders, type NatsConnection } from '@nats-io/nats-core';
 import { readDirectly } from '#features/message/service/direct-get.ts';
 import { readFromLeader as askLeader } from '#features/message/service/leader-get.ts';
-import type { StoredMessage as Stored } from '#features/message/service/stored-message.ts';
+import type { RawMessage, StoredMessage as Stored } from '#features/message/service/stored-message.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /** A stored message. */
@@ -98,8 +98,8 @@ async function readTraced(
     traces.push(trace);
     return trace.headers;
   };
-  const takeStored = (stored: Stored) => {
-    const message = ofBucket(stored);
+  const takeStored = (raw: RawMessage) => {
+    const message = ofBucket(raw.decode());
     if (message !== null) take(message);
   };
   try {

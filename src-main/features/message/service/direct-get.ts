@@ -4,11 +4,13 @@ import { isJetlabError, JetlabError } from '#basics/errors/errors.ts';
 import { natsError } from '#basics/errors/nats-errors.ts';
 import { apiSubjects } from '#basics/nats/api-subjects.ts';
 import type { NodeName } from '#broker/cluster/lab/model/node.ts';
+import type { Frame } from '#broker/cluster/link/frame.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
+import { subscribeFrames } from '#platform/nats/subscribe-frames.ts';
 import { messageError } from '../model/errors.ts';
-import { decodeDirectAnswer } from './decode-message.ts';
+import { asRaw, decodeStatus, DirectAnswer } from './decode-message.ts';
 import { readFromLeader } from './leader-get.ts';
-import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
+import type { DirectQuery, RawMessage, Servers, StoredMessage } from './stored-message.ts';
 
 export interface DirectRead {
   /**
@@ -61,7 +63,7 @@ export async function readDirectly(
   servers: Servers,
   stream: string,
   query: DirectQuery,
-  take: (message: StoredMessage) => void,
+  take: (message: RawMessage) => void,
   options: DirectOptions & { first?: readonly (NodeName | null)[] } = {},
 ): Promise<DirectRead> {
   let [rest, { batch }] = [query, options];
@@ -82,7 +84,7 @@ async function readOnce(
   servers: Servers,
   stream: string,
   query: DirectQuery,
-  take: (message: StoredMessage) => void,
+  take: (message: RawMessage) => void,
   options: DirectOptions & { first?: readonly (NodeName | null)[] },
 ): Promise<DirectRead | (Cut & { server: string })> {
   let connections: NatsConnection[] = servers.all(`messages of ${stream}`, options.first);
@@ -114,7 +116,7 @@ async function readOnce(
     if (!isEmpty || !(error instanceof JetlabError) || !isTransient(error)) throw error;
     return undefined;
   });
-  if (found) take(found);
+  if (found) take(asRaw(found));
   if (found === undefined) return { pending: 0, by: 'replica', server: null, isSure: false };
   return { pending: found === null ? 0 : null, by: 'leader', server: null, isSure: true };
 }
@@ -127,7 +129,7 @@ function ask(
   { connection, isLive }: { connection: NatsConnection; isLive: () => boolean },
   stream: string,
   query: DirectQuery,
-  take: (message: StoredMessage) => void,
+  take: (message: RawMessage) => void,
   { batch, silenceMs = SILENCE_MS, signal, headersFor }: DirectOptions,
 ): Promise<Answered> {
   const context = { request: `a read of ${stream}`, stream, timeoutMs: silenceMs };
@@ -141,54 +143,50 @@ function ask(
     settle(answered);
   };
   const cut = (): void => resolve({ at: 'cut', count, lastSeq });
-  let lastReceivedAt = performance.now();
+  let [hasReceived, lastReceivedAt] = [false, performance.now()];
   const fail = (error: unknown): void => {
     if (count > 0) return cut();
     isOver = true;
     reject(translateClientError(error, context));
   };
   const inbox = createInbox();
-  const subscription = connection.subscribe(inbox, {
-    callback(error, message) {
-      if (isOver) return;
-      if (error) return fail(error);
-      lastReceivedAt = performance.now();
-      // Recognise a stored message by the server's headers, not by the lack of a status, because a stored message can
-      // have a status of its own.
-      const answer = decodeDirectAnswer(message);
-      if (answer !== null) {
-        if (count === 0 && answer.stream !== stream) return resolve({ at: 'mirror' });
-        const isBatch = batch !== undefined && answer.previous !== null;
-        if (isBatch && answer.previous !== lastSeq) return cut();
-        count += 1;
-        lastSeq = answer.message.seq;
-        take(answer.message);
-        if (!isBatch) resolve({ at: 'read', pending: null });
-        return;
-      }
-      const { headers } = message;
-      const code = headers?.code ?? 0;
-      // The end marker too names the sequence of the message before it.
-      if (code === 204 && Number(headers?.last('Nats-Last-Sequence')) !== lastSeq) cut();
-      else if (code === 204 && count > 0) resolve({ at: 'read', pending: Number(headers?.last('Nats-Num-Pending')) });
-      else if (code === 204 || code === 404) resolve({ at: 'nothing' });
-      else if (code === 503) fail(natsError('no-leader', { asset: stream }));
-      else {
-        const description = headers?.description ?? 'an unknown status';
-        fail(natsError('server-refused', { ...context, description, serverCode: code, httpCode: code }));
-      }
-    },
-  });
+  const onFrame = (frame: Frame): void => {
+    if (isOver) return;
+    hasReceived = true;
+    const answer = DirectAnswer.of(frame);
+    if (answer !== null) {
+      if (count === 0 && answer.stream !== stream) return resolve({ at: 'mirror' });
+      const isBatch = batch !== undefined && answer.previous !== null;
+      if (isBatch && answer.previous !== lastSeq) return cut();
+      count += 1;
+      lastSeq = answer.seq;
+      take(answer);
+      if (!isBatch) resolve({ at: 'read', pending: null });
+      return;
+    }
+    const { code, description, headers } = decodeStatus(frame);
+    // The end marker too names the sequence of the message before it.
+    if (code === 204 && Number(headers.get('Nats-Last-Sequence') ?? 0) !== lastSeq) cut();
+    else if (code === 204 && count > 0) resolve({ at: 'read', pending: Number(headers.get('Nats-Num-Pending') ?? 0) });
+    else if (code === 204 || code === 404) resolve({ at: 'nothing' });
+    else if (code === 503) fail(natsError('no-leader', { asset: stream }));
+    else {
+      const status = { description: description || 'an unknown status', serverCode: code, httpCode: code };
+      fail(natsError('server-refused', { ...context, ...status }));
+    }
+  };
+  const frames = subscribeFrames(connection, inbox, { onFrame, onError: fail });
   // Start the timer only after subscribing. If the timer were already running when subscribing throws, it would reject
   // a promise that nobody awaits, and that would crash the process.
   const timer = setInterval(() => {
+    if (hasReceived) [hasReceived, lastReceivedAt] = [false, performance.now()];
     if (!isLive()) fail(natsError('server-disconnected', context));
     if (performance.now() - lastReceivedAt > silenceMs)
       fail(natsError('server-timeout', { request: context.request, ms: silenceMs, isRead: true }));
   }, POLL_MS);
   // Set `requestSubject`, so that the client library passes a permission error for the request on to this subscription,
   // as it does for its own requests.
-  Object.assign(subscription, { requestSubject: apiSubjects.directGet(stream) });
+  Object.assign(frames.subscription, { requestSubject: apiSubjects.directGet(stream) });
   const stop = (): void => resolve({ at: 'read', pending: null });
   signal?.addEventListener('abort', stop, { once: true });
   try {
@@ -204,7 +202,7 @@ function ask(
   return promise.finally(() => {
     clearInterval(timer);
     signal?.removeEventListener('abort', stop);
-    subscription.unsubscribe();
+    frames[Symbol.dispose]();
   });
 }
 
@@ -225,6 +223,6 @@ export async function readBatch(
   limits: { count: number; maxBytes?: number; silenceMs?: number; first?: readonly (NodeName | null)[] },
 ): Promise<Batch> {
   const messages: StoredMessage[] = [];
-  const take = (message: StoredMessage): void => void messages.push(message);
+  const take = (message: RawMessage): void => void messages.push(message.decode());
   return { ...(await readDirectly(servers, stream, from, take, { ...limits, batch: limits })), messages };
 }

@@ -1,4 +1,5 @@
 import type { jsonpath } from 'json-p3';
+import { asBuffer } from '#basics/node/as-buffer.ts';
 import { isExact, parseExactJson } from '#basics/text/exact-json.ts';
 
 type JsonPath = ReturnType<typeof jsonpath.compile>;
@@ -13,7 +14,7 @@ export interface PayloadJson {
 /** Parses a payload as JSON; `null` if it is not JSON. */
 export function payloadJson(data: Uint8Array): PayloadJson | null {
   try {
-    const text = Buffer.from(data.buffer, data.byteOffset, data.length).toString('utf8');
+    const text = asBuffer(data).toString('utf8');
     return { text, value: JSON.parse(text) as JsonValue };
   } catch {
     return null;

@@ -1,3 +1,4 @@
+import { asBuffer } from '#basics/node/as-buffer.ts';
 import type { LineMessage } from './transfer/message-line.ts';
 
 /** Shorter values stand in any data by chance. */
@@ -41,7 +42,7 @@ export class ExportMask {
   }
 
   bytes(data: Uint8Array): Buffer {
-    const original = Buffer.from(data.buffer, data.byteOffset, data.length);
+    const original = asBuffer(data);
     let masked = original;
     for (const { name, bytes } of this.#forms)
       for (let at = original.indexOf(bytes); at >= 0; at = original.indexOf(bytes, at + 1)) {

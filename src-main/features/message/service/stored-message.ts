@@ -1,3 +1,4 @@
+import type { Frame } from '#broker/cluster/link/frame.ts';
 import type { NodeConnections } from '#platform/nats/node-connections.ts';
 
 /** A message in a stream. */
@@ -12,6 +13,17 @@ export interface StoredMessage {
   headerBytes: number;
   data: Uint8Array;
 }
+
+/** A message of which only the sequence is decoded, because decoding is most of the work in a bulk read. */
+export interface RawMessage {
+  readonly seq: number;
+  /** The bytes that hold its subject, its headers and its payload; `null` if it came in another form. */
+  readonly frame: Frame | null;
+  decode(): StoredMessage;
+}
+
+/** The most that one request for several messages may bring. */
+export type BatchLimits = { count: number; maxBytes: number };
 
 /** Selects the messages of a direct read: the newest one on a subject, or those starting at a sequence or at a time. */
 export type DirectQuery = ({ last_by_subj: string } | { seq: number } | { start_time: string }) & {

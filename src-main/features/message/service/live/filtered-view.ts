@@ -1,3 +1,4 @@
+import { asBuffer } from '#basics/node/as-buffer.ts';
 import { subjectMatches } from '#basics/subject/subject.ts';
 import type { LiveFilter } from '../../model/live.ts';
 import type { Arrival, MessageRing } from './message-ring.ts';
@@ -116,13 +117,9 @@ function matcherOf({ subject, text }: LiveFilter): (message: Arrival) => boolean
 function containing(text: string): (message: Arrival) => boolean {
   if (text === '') return () => true;
   if (!ASCII.test(text)) {
-    return ({ subject, payload }) => subject.includes(text) || bufferOf(payload).includes(text);
+    return ({ subject, payload }) => subject.includes(text) || asBuffer(payload).includes(text);
   }
   const wanted = text.toLowerCase();
   return ({ subject, payload }) =>
-    subject.toLowerCase().includes(wanted) || bufferOf(payload).toString('latin1').toLowerCase().includes(wanted);
-}
-
-function bufferOf(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
+    subject.toLowerCase().includes(wanted) || asBuffer(payload).toString('latin1').toLowerCase().includes(wanted);
 }

@@ -1,3 +1,4 @@
+import { asBuffer } from '#basics/node/as-buffer.ts';
 import { formatJson } from '#basics/text/json-text.ts';
 import { PrettyText } from '#basics/text/pretty-text.ts';
 import type { DecodedPayload, Packing, PayloadForm } from '../../model/payload.ts';
@@ -67,7 +68,7 @@ function show(bytes: Uint8Array, form: PayloadForm, request: DecodeRequest, shap
       // Cut after a complete group of three bytes, so that the base64 text can be decoded.
       const max = Math.floor(maxChars / 4) * 3;
       const head = bytes.subarray(0, max);
-      return { text: buffer(head).toString('base64'), isCut: head.length < bytes.length, problem: null };
+      return { text: asBuffer(head).toString('base64'), isCut: head.length < bytes.length, problem: null };
     }
     case 'msgpack':
       return showValues('MessagePack', bytes, request, (out) => writeMsgpack(bytes, out));
@@ -123,8 +124,4 @@ function cut(text: string, maxChars: number): { text: string; isCut: boolean } {
   // Do not cut in the middle of a surrogate pair.
   const last = text.charCodeAt(maxChars - 1);
   return { text: text.slice(0, last >= 0xd800 && last < 0xdc00 ? maxChars - 1 : maxChars), isCut: true };
-}
-
-function buffer(bytes: Uint8Array): Buffer {
-  return Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
 }

@@ -1,9 +1,10 @@
-import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node';
-import { readAckSubject, storedTimeOf, type DeliveryInfo } from '#basics/nats/ack-subject.ts';
+import { createInbox, type NatsConnection } from '@nats-io/transport-node';
+import { readAckSubject } from '#basics/nats/ack-subject.ts';
 import { apiSubjects } from '#basics/nats/api-subjects.ts';
+import { subscribeFrames } from '#platform/nats/subscribe-frames.ts';
 import { createReader } from '../create-reader.ts';
-import { decodeHeaders, headerBlockOf } from '../decode-message.ts';
-import type { Servers, StoredMessage } from '../stored-message.ts';
+import { Delivery } from '../decode-message.ts';
+import type { BatchLimits, RawMessage, Servers } from '../stored-message.ts';
 import type { Range } from './require-whole.ts';
 
 /** The leader answers for fewer messages sooner than a consumer is made. */
@@ -18,8 +19,6 @@ const CONFIG = {
   num_replicas: 1,
   inactive_threshold: 30e9,
 };
-
-type Limits = { count: number; maxBytes: number };
 
 interface Reader {
   name: string;
@@ -36,12 +35,12 @@ interface Reader {
 export class RangeConsumer implements Disposable {
   readonly #servers: Servers;
   readonly #range: Range;
-  readonly #limits: Limits;
+  readonly #limits: BatchLimits;
   #reader: Reader | null = null;
   #failures = 0;
   #isClosed = false;
 
-  constructor(servers: Servers, range: Range, limits: Limits) {
+  constructor(servers: Servers, range: Range, limits: BatchLimits) {
     this.#servers = servers;
     this.#range = range;
     this.#limits = limits;
@@ -55,9 +54,9 @@ export class RangeConsumer implements Disposable {
    * Reads the next messages without a hole. `from` must follow the last message that this has returned. Returns `null`
    * if the leader must be asked: the stream or the login allows no consumer, it has failed, or it has no more messages.
    */
-  async read(from: number): Promise<StoredMessage[] | null> {
+  async read(from: number): Promise<RawMessage[] | null> {
     if (this.#isClosed || this.#failures >= MAX_FAILURES) return null;
-    let messages: StoredMessage[] = [];
+    let messages: RawMessage[] = [];
     try {
       this.#reader ??= await this.#create(from);
       if (this.#reader !== null) messages = await this.#pull(this.#reader);
@@ -85,20 +84,24 @@ export class RangeConsumer implements Disposable {
     return { name, connection: this.#servers.pick(context.request, [node]), delivered: 0, isBroken: false };
   }
 
-  async #pull(reader: Reader): Promise<StoredMessage[]> {
+  async #pull(reader: Reader): Promise<RawMessage[]> {
     const { count, maxBytes } = this.#limits;
-    const messages: StoredMessage[] = [];
+    const messages: RawMessage[] = [];
     const { promise, resolve } = Promise.withResolvers<void>();
     const inbox = createInbox();
-    const subscription = reader.connection.subscribe(inbox, {
-      callback(error, message) {
-        const ack = error ? null : readAckSubject(message.reply);
+    using _frames = subscribeFrames(reader.connection, inbox, {
+      onFrame(frame) {
+        const ack = readAckSubject(frame.reply ?? undefined);
         // A status ends a pull that is not full. If a message before it was lost, the next pull shows that.
         if (ack === null) return resolve();
         reader.isBroken ||= ack.consumerSeq !== reader.delivered + 1;
         if (reader.isBroken) return resolve();
         reader.delivered = ack.consumerSeq;
-        if (messages.push(deliveredMessage(message, ack)) === count) resolve();
+        if (messages.push(new Delivery(frame, ack)) === count) resolve();
+      },
+      onError() {
+        reader.isBroken = true;
+        resolve();
       },
     });
     let received = 0;
@@ -116,7 +119,6 @@ export class RangeConsumer implements Disposable {
       return messages;
     } finally {
       clearInterval(watchdog);
-      subscription.unsubscribe();
     }
   }
 
@@ -126,10 +128,4 @@ export class RangeConsumer implements Disposable {
     if (reader === null || reader.connection.isClosed() || reader.connection.isDraining()) return;
     reader.connection.publish(apiSubjects.deleteConsumer(this.#range.stream, reader.name));
   }
-}
-
-function deliveredMessage(message: Msg, ack: DeliveryInfo): StoredMessage {
-  const { subject, data } = message;
-  const { headers, headerBytes } = decodeHeaders(headerBlockOf(message));
-  return { seq: ack.streamSeq, subject, time: storedTimeOf(ack), headers, headerBytes, data };
 }

@@ -1,13 +1,13 @@
-import { JetlabError } from '#basics/errors/errors.ts';
 import { subjectMatches } from '#basics/subject/subject.ts';
-import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
-import { readBatch } from '../direct-get.ts';
+import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
+import { asRaw } from '../decode-message.ts';
 import { readFromLeader } from '../leader-get.ts';
-import type { DirectQuery, Servers, StoredMessage } from '../stored-message.ts';
+import type { DirectQuery, RawMessage, Servers, StoredMessage } from '../stored-message.ts';
 import { RangeConsumer } from './range-consumer.ts';
+import { ReplicaReader } from './replica-reader.ts';
 import { requireWhole, type Range } from './require-whole.ts';
 
-const BATCH = { count: 2_000, maxBytes: 8 * 1024 * 1024, silenceMs: 20_000 };
+const BATCH = { count: 2_000, maxBytes: 8 * 1024 * 1024 };
 /** How many requests to send to the leader in parallel. */
 const LANES = 64;
 
@@ -19,7 +19,7 @@ interface ReadOptions {
 }
 
 /** The next messages of a range. `last` is the last sequence that was read, even if it did not match the subject. */
-type Part = { messages: StoredMessage[]; last?: number };
+type Part = { messages: RawMessage[]; last?: number };
 
 /** Like `readRange`, and then compares the number of messages with the stream's. @throws JetlabError `read-incomplete` */
 export async function* readWholeRange(
@@ -35,20 +35,30 @@ export async function* readWholeRange(
   await requireWhole(servers, range, read);
 }
 
+/** Like `readRawRange`, with every message decoded. */
+export async function* readRange(
+  servers: Servers,
+  range: Range,
+  options: ReadOptions = {},
+): AsyncGenerator<StoredMessage[]> {
+  for await (const messages of readRawRange(servers, range, options)) yield messages.map((message) => message.decode());
+}
+
 /**
  * Yields the messages of a range in order and in batches. It takes the fastest way that the stream allows: direct gets,
  * a temporary consumer, or one request to the leader per message. During an election, it waits for the new leader. It
  * requests the next batch while the caller works on the current one.
  */
-export async function* readRange(
+export async function* readRawRange(
   servers: Servers,
   range: Range,
   { signal, allowDirect = true }: ReadOptions = {},
-): AsyncGenerator<StoredMessage[]> {
+): AsyncGenerator<RawMessage[]> {
+  const replicas = new ReplicaReader(servers, range, BATCH);
   using consumer = new RangeConsumer(servers, range, BATCH);
   const readPart = async (rest: Range): Promise<Part> => {
     const isDirect = allowDirect && !consumer.isInUse;
-    const messages = (isDirect ? await readFromReplica(servers, rest) : null) ?? (await consumer.read(rest.from));
+    const messages = (isDirect ? await replicas.read(rest.from) : null) ?? (await consumer.read(rest.from));
     return messages === null ? readByLeader(servers, rest, signal ?? null) : { messages };
   };
   const begin = (from: number): Promise<Part> | null => {
@@ -66,22 +76,6 @@ export async function* readRange(
   }
 }
 
-/** Reads a batch with a direct get; `null` if the stream has `allow_direct` off or no leader, or its server has no batches. */
-async function readFromReplica(
-  servers: Servers,
-  { stream, subject, from, to }: Range,
-): Promise<StoredMessage[] | null> {
-  const query = { seq: from, ...(subject !== null && { next_by_subj: subject }) };
-  try {
-    const batch = await readBatch(servers, stream, query, { ...BATCH, count: Math.min(BATCH.count, to - from + 1) });
-    const isSingle = batch.pending === null && batch.messages.length === 1 && from < to;
-    return batch.isSure && !isSingle ? batch.messages : null;
-  } catch (error) {
-    if (error instanceof JetlabError && isTransient(error)) return null;
-    throw error;
-  }
-}
-
 /** Reads the next messages from the leader, with one request for each. Returns none if there are no more. */
 async function readByLeader(
   servers: Servers,
@@ -92,8 +86,8 @@ async function readByLeader(
   const seqs = Array.from({ length: Math.min(LANES, to - from + 1) }, (_, i) => from + i);
   const found = (await Promise.all(seqs.map((seq) => read({ seq })))).filter((message) => message !== null);
   const wanted = subject === null ? found : found.filter((message) => subjectMatches(message.subject, subject));
-  if (wanted.length > 0) return { messages: wanted, last: from + seqs.length - 1 };
+  if (wanted.length > 0) return { messages: wanted.map(asRaw), last: from + seqs.length - 1 };
   // None of these sequences had a matching message, so ask the leader for the next one.
   const next = await read({ seq: from + seqs.length, next_by_subj: subject ?? '>' });
-  return { messages: next === null ? [] : [next] };
+  return { messages: next === null ? [] : [asRaw(next)] };
 }

@@ -1,9 +1,9 @@
 import { jsonpath } from 'json-p3';
 import { RE2JS } from 're2js';
+import { asBuffer } from '#basics/node/as-buffer.ts';
 import { parseExactJson } from '#basics/text/exact-json.ts';
 import { messageError } from '../../model/errors.ts';
 import type { SearchQuery } from '../../model/message.ts';
-import { asBuffer } from '../decode-message.ts';
 import { payloadJson, valuesAt } from '../json-path.ts';
 import type { StoredMessage } from '../stored-message.ts';
 

@@ -1,5 +1,6 @@
+import type { Frame } from '#broker/cluster/link/frame.ts';
 import { messageRow } from '../message-row.ts';
-import { readRange } from '../range/read-range.ts';
+import { readRawRange } from '../range/read-range.ts';
 import { requireWhole } from '../range/require-whole.ts';
 import type { Servers, StoredMessage } from '../stored-message.ts';
 import type { Verdict } from './matcher.ts';
@@ -8,6 +9,7 @@ import type { Progress, SearchRange } from './protocol.ts';
 const NOTIFY_MS = 200;
 
 interface ScanOptions {
+  mayMatch: (frame: Frame) => boolean;
   judge: (message: StoredMessage) => Verdict;
   maxRows: number;
   notify: (progress: Progress) => void;
@@ -23,7 +25,7 @@ interface ScanOptions {
 export async function scanRange(
   servers: Servers,
   range: SearchRange,
-  { judge, maxRows, notify, signal }: ScanOptions,
+  { mayMatch, judge, maxRows, notify, signal }: ScanOptions,
 ): Promise<boolean> {
   const { stream, allowDirect, begun } = range;
   let [scanned, found, reportedAt] = [0, 0, performance.now()];
@@ -33,12 +35,14 @@ export async function scanRange(
     [part, reportedAt] = [noProgress(part.nextSeq), performance.now()];
   };
   try {
-    for await (const messages of readRange(servers, range, { signal, allowDirect })) {
+    for await (const messages of readRawRange(servers, range, { signal, allowDirect })) {
       if (signal.aborted) return false;
       const hadNone = found === 0;
-      for (const message of messages) {
+      for (const raw of messages) {
+        part.nextSeq = raw.seq + 1;
+        if (raw.frame !== null && !mayMatch(raw.frame)) continue;
+        const message = raw.decode();
         const verdict = judge(message);
-        part.nextSeq = message.seq + 1;
         if (verdict === 'unjudged') part.unjudged += 1;
         if (verdict !== 'match') continue;
         part.found += 1;

@@ -6,6 +6,7 @@ import { NodeConnections } from '#platform/nats/node-connections.ts';
 import { matcherOf } from './matcher.ts';
 import type { Progress, SearchTask, SearchEvent } from './protocol.ts';
 import { scanRange } from './scan.ts';
+import { textFilterOf } from './text-filter.ts';
 
 /** How long to wait for the connection to the first node, which is the stream's leader. */
 const CONNECT_MS = 2_000;
@@ -32,6 +33,7 @@ port.close();
 
 async function searchRanges(): Promise<SearchEvent> {
   const judge = matcherOf(task.query, { inSubjects: task.isEverywhere });
+  const mayMatch = textFilterOf(task.query);
   let { maxRows } = task;
   const notify = (progress: Progress): void => {
     maxRows -= progress.rows.length;
@@ -39,7 +41,7 @@ async function searchRanges(): Promise<SearchEvent> {
   };
   for (const range of task.ranges) {
     try {
-      if (!(await scanRange(servers, range, { judge, maxRows, notify, signal: stop.signal }))) break;
+      if (!(await scanRange(servers, range, { mayMatch, judge, maxRows, notify, signal: stop.signal }))) break;
       post({ at: 'next', error: null });
     } catch (thrown) {
       // A stop also ends the wait for a leader.

@@ -4,6 +4,7 @@ import { checkSubject, describeSubjectProblem, hasWildcard } from '#basics/subje
 import { csvCell } from '#basics/text/csv.ts';
 import { parseExactJson } from '#basics/text/exact-json.ts';
 import '#basics/errors/problem-texts.ts';
+import { decodeHeaders } from '../decode-message.ts';
 
 /** An exported message. */
 export interface LineMessage {
@@ -102,13 +103,10 @@ function pairsOf(headers: z.infer<typeof Headers>): (readonly [string, string])[
 }
 
 /** Parses a base64 header block: `NATS/1.0`, then a line for each header. Returns `null` if it is not such a block. */
-function storedHeaders(base64: string): (readonly [string, string])[] | null {
-  const [version = '', ...lines] = Buffer.from(base64, 'base64').toString('utf8').split('\r\n');
-  if (!version.startsWith('NATS/1.0')) return null;
-  return lines.flatMap((line) => {
-    const at = line.indexOf(':');
-    return at < 1 ? [] : [[line.slice(0, at), line.slice(at + 1).trimStart()] as const];
-  });
+function storedHeaders(base64: string): LineMessage['headers'] | null {
+  const block = Buffer.from(base64, 'base64').toString();
+  // The line end is for a block that was written by hand without one.
+  return block.startsWith('NATS/1.0') ? decodeHeaders(`${block}\r\n`).headers : null;
 }
 
 export const CSV_HEAD = 'seq,time,subject,bytes,headers,payload,encoding';

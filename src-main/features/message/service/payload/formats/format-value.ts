@@ -1,3 +1,5 @@
+import { asBuffer } from '#basics/node/as-buffer.ts';
+
 const MAX_BYTES_SHOWN = 256;
 
 /** Text in double quotes as in JSON; `null` if the bytes are not UTF-8. */
@@ -22,7 +24,7 @@ export function utf8(bytes: Uint8Array): string | null {
  */
 export function formatBytes(bytes: Uint8Array): string {
   const shown = bytes.subarray(0, MAX_BYTES_SHOWN);
-  const hex = Buffer.from(shown.buffer, shown.byteOffset, shown.length).toString('hex');
+  const hex = asBuffer(shown).toString('hex');
   return bytes.length > shown.length ? `h'${hex}…' (${bytes.length} bytes)` : `h'${hex}'`;
 }
 
