@@ -1,4 +1,4 @@
-import { nextTurn } from '#platform/rpc/turns.ts';
+import { nextTurn } from '#basics/node/wait/turns.ts';
 
 /** The large parts of the core, each after the parts that it imports. */
 const PARTS = [

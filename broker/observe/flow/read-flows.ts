@@ -1,4 +1,4 @@
-import { turnTaker } from '#basics/node/wait/turn-taker.ts';
+import { BRIEF_MS, Turns } from '#basics/node/wait/turns.ts';
 import { subjectsCollide } from '#basics/subject/subject.ts';
 import { formatFew } from '#basics/text/count.ts';
 import { PLAY_ACCOUNT } from '#broker/cluster/access/model/play-account.ts';
@@ -63,13 +63,13 @@ export async function readFlows(log: CallLog, query: FlowQuery): Promise<Program
     groups.set(key, group).get(key)?.calls.push(call);
   });
 
-  const takeTurns = turnTaker();
+  const turns = new Turns(BRIEF_MS);
   const inputs = [...groups.values()].filter((group) => group.isInput);
   const outputs: ReturnType<typeof describeOutput> = [];
   for (const group of groups.values()) {
     if (!group.isInput)
       outputs.push(...describeOutput({ ...group, target: group.input }, (call) => groups.get(keyOf(call)), ties));
-    await takeTurns();
+    if (turns.isDue) await turns.give();
   }
 
   const [reads, others] = [Map.groupBy(sorted.reads, serviceOf), Map.groupBy(sorted.others, serviceOf)];
@@ -92,7 +92,7 @@ export async function readFlows(log: CallLog, query: FlowQuery): Promise<Program
       outputs: outputs.flatMap(({ service, output }) => (service === name ? output : [])),
       gets: [...new Set(own.flatMap((call) => (call.operation.startsWith('get') ? (bucketOf(call) ?? []) : [])))],
     });
-    await takeTurns();
+    if (turns.isDue) await turns.give();
   }
 
   const bySubject = Map.groupBy(

@@ -1,4 +1,4 @@
-import { turnTaker } from '#basics/node/wait/turn-taker.ts';
+import { BRIEF_MS, Turns } from '#basics/node/wait/turns.ts';
 import { CallRecord } from '../call/record.ts';
 import { rootsWith } from './first-causes.ts';
 import type { Tie } from './model/trace.ts';
@@ -27,7 +27,7 @@ const MAX_GUESSES = 8;
 
 /** Goes back from a step to its first cause, and then forward to all effects, the nearest first. */
 export async function grow(start: Step, ties: Ties, maxSpans: number): Promise<Grown> {
-  const takeTurns = turnTaker();
+  const turns = new Turns(BRIEF_MS);
   const branches = new Map<Step, Branch>();
   let room = maxSpans;
   const add = (step: Step, tie: Tie | null): Branch => {
@@ -46,7 +46,7 @@ export async function grow(start: Step, ties: Ties, maxSpans: number): Promise<G
     const above = add(cause.step, null);
     above.effects.push(Object.assign(top, { tie: cause.tie }));
     path.push((top = above));
-    await takeTurns();
+    if (turns.isDue) await turns.give();
   }
   const roots = (cause === null ? rootsWith(top.step, ties) : [{ step: top.step, tie: null }])
     .filter(({ step }, at) => step === top.step || (at < maxSpans / 4 && !branches.has(step)))
@@ -63,7 +63,7 @@ export async function grow(start: Step, ties: Ties, maxSpans: number): Promise<G
       else branch.cut++;
     }
     branch.effects.sort((a, b) => a.step.at - b.step.at);
-    await takeTurns();
+    if (turns.isDue) await turns.give();
   }
   return { roots, path: path.reverse(), hasEarlier: cause !== null };
 }

@@ -127,6 +127,18 @@ test('a user browses, filters and searches a large stream', async ({ app, lab })
     await expect(messages.line('4,242')).toHaveAttribute('aria-selected', 'true');
   });
 
+  await test.step('the other matches are at hand after one was shown', async () => {
+    await app.page.keyboard.press('Control+k');
+    await app.palette.getByRole('combobox').fill(':2424');
+    await app.palette.getByRole('option', { name: /^Find “:2424”/ }).click();
+    const results = app.page.getByRole('dialog', { name: '“:2424” in all streams and buckets' });
+    await expect(results.getByRole('status')).toHaveText(/ 11 messages found\.$/);
+    await results.getByRole('row', { name: /2,424/ }).dblclick();
+    await app.page.getByRole('button', { name: 'Show all', exact: true }).click();
+    await results.getByRole('row', { name: /24,241/ }).dblclick();
+    await expect(messages.line('24,241')).toHaveAttribute('aria-selected', 'true');
+  });
+
   await test.step('following shows new messages and stops when the user selects one', async () => {
     await app.page.getByRole('button', { name: 'Follow' }).click();
     await expect(messages.line('30,000')).toBeVisible();

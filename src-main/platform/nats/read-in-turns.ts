@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { NatsConnection } from '@nats-io/transport-node';
-import { Turns } from '../rpc/turns.ts';
+import { Turns } from '#basics/node/wait/turns.ts';
 
 /**
  * Keeps the host responsive while a TCP or TLS connection receives a burst, by spreading the reading over several turns

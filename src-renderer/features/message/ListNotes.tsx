@@ -6,7 +6,7 @@ import { count, counted } from '#renderer/ui/figures.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import type { MessageList } from './list/use-message-list.ts';
-import { allowDirect } from './message-actions.tsx';
+import { allowDirect } from './message-actions.ts';
 import styles from './messages.module.css';
 
 /** Above this many messages, a note warns that reading without `allow_direct` is slow. */

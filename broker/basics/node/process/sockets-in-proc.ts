@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { readdir, readFile } from 'node:fs/promises';
-import { turnTaker } from '../wait/turn-taker.ts';
+import { BRIEF_MS, Turns } from '../wait/turns.ts';
 import type { Dialed, Owner } from './socket.ts';
 
 /** A line of /proc/net/tcp that belongs to a process: its local port, its remote port and its inode. */
@@ -30,10 +30,10 @@ export async function ownerInProc({ from, to }: Dialed, groups: readonly number[
 
 /** The owners of the sockets of these process groups, by local and remote port. */
 async function scan(groups: ReadonlySet<number>): Promise<Owners> {
-  const takeTurns = turnTaker();
+  const turns = new Turns(BRIEF_MS);
   const byFile = new Map<string, Owner>();
   for (const pid of (await readdir('/proc')).filter((name) => /^\d/.test(name))) {
-    await takeTurns();
+    if (turns.isDue) await turns.give();
     // By proc(5), the group is the third field after the name, which can have spaces and parentheses.
     const stat = unlessEnded(() => readFileSync(`/proc/${pid}/stat`, 'latin1'));
     const group = Number(stat?.split(') ').at(-1)?.split(' ')[2]);
@@ -41,7 +41,7 @@ async function scan(groups: ReadonlySet<number>): Promise<Owners> {
     for (const fd of unlessEnded(() => readdirSync(`/proc/${pid}/fd`)) ?? []) {
       const file = unlessEnded(() => readlinkSync(`/proc/${pid}/fd/${fd}`));
       if (file?.startsWith('socket:') && !byFile.has(file)) byFile.set(file, { pid: Number(pid), group });
-      await takeTurns();
+      if (turns.isDue) await turns.give();
     }
   }
   const owners: Owners = new Map();
@@ -52,7 +52,7 @@ async function scan(groups: ReadonlySet<number>): Promise<Owners> {
   for (const [, from = '', to = '', inode] of tables.join('').matchAll(SOCKET)) {
     const owner = byFile.get(`socket:[${inode}]`);
     if (owner !== undefined) owners.set(`${Number.parseInt(from, 16)} ${Number.parseInt(to, 16)}`, owner);
-    await takeTurns();
+    if (turns.isDue) await turns.give();
   }
   return owners;
 }

@@ -1,4 +1,4 @@
-import { turnTaker } from '#basics/node/wait/turn-taker.ts';
+import { BRIEF_MS, Turns } from '#basics/node/wait/turns.ts';
 import type { CallRecord } from '../record.ts';
 
 const CHECK_EVERY = 256;
@@ -11,10 +11,10 @@ export async function visitInTurns(
 ): Promise<void> {
   // Calls that are added meanwhile are left for the next time, or a flood would keep this from ending.
   const { length } = calls;
-  const takeTurns = turnTaker();
+  const turns = new Turns(BRIEF_MS);
   for (let at = from; at < length; at++) {
     const call = calls[at];
     if (call?.page) visit(call);
-    if (at % CHECK_EVERY === 0) await takeTurns();
+    if (at % CHECK_EVERY === 0 && turns.isDue) await turns.give();
   }
 }

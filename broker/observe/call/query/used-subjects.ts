@@ -1,6 +1,6 @@
 import { apiSubjects } from '#basics/nats/api-subjects.ts';
 import { ackSubjects, flowControlSubjects } from '#basics/nats/reply-subjects.ts';
-import { turnTaker } from '#basics/node/wait/turn-taker.ts';
+import { BRIEF_MS, Turns } from '#basics/node/wait/turns.ts';
 import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import { hasWildcard, isSubset } from '#basics/subject/subject.ts';
 import { shapeOf } from '../../program/model/ledger.ts';
@@ -98,22 +98,22 @@ class Patterns {
 
   /** The patterns, without those that another includes. */
   async list(): Promise<string[]> {
-    const takeTurns = turnTaker();
+    const turns = new Turns(BRIEF_MS);
     const all = new Set(this.#fixed);
     const wide = new PatternIndex<string>();
     for (const tokens of this.#byShape.values()) {
       all.add(tokens.join('.'));
-      await takeTurns();
+      if (turns.isDue) await turns.give();
     }
     for (const pattern of all) {
       if (hasWildcard(pattern)) wide.add(pattern, pattern);
-      await takeTurns();
+      if (turns.isDue) await turns.give();
     }
     const needed: string[] = [];
     for (const pattern of all) {
       const includes = (other: string) => other !== pattern && isSubset(pattern, other);
       if (!wide.colliding(pattern).values().some(includes)) needed.push(pattern);
-      await takeTurns();
+      if (turns.isDue) await turns.give();
     }
     return needed.sort();
   }

@@ -1,6 +1,7 @@
 import { createInbox, headers as newHeaders, type NatsConnection } from '@nats-io/nats-core';
 import { readDirectly } from '#features/message/service/direct-get.ts';
 import { readFromLeader as askLeader } from '#features/message/service/leader-get.ts';
+import type { MessageHeaders } from '#features/message/service/message-headers.ts';
 import type { RawMessage, StoredMessage as Stored } from '#features/message/service/stored-message.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
@@ -10,7 +11,7 @@ export interface StoredMessage {
   seq: number;
   /** Milliseconds since the epoch. */
   time: number;
-  headers: ReadonlyMap<string, readonly string[]>;
+  headers: MessageHeaders;
   data: Uint8Array;
 }
 
@@ -116,9 +117,7 @@ async function readTraced(
 
 function ofBucket(stored: Stored | null): StoredMessage | null {
   if (stored === null) return null;
-  const { subject, seq, time, data } = stored;
-  const headers = new Map<string, string[]>();
-  for (const [name, value] of stored.headers) headers.set(name, [...(headers.get(name) ?? []), value]);
+  const { subject, seq, time, headers, data } = stored;
   return { subject, seq, time: Date.parse(time), headers, data };
 }
 

@@ -1,5 +1,5 @@
+import { nextTurn } from '#basics/node/wait/turns.ts';
 import type { MonitorSource } from '#broker/cluster/monitor/index.ts';
-import { nextTurn } from '#platform/rpc/turns.ts';
 
 /** A shorter response is parsed in about a millisecond. */
 const LARGE_CHARACTERS = 50_000;

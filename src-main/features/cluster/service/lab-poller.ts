@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import { Emitter } from '#basics/emitter.ts';
+import { setTimeoutInTurn, type TurnTimer } from '#basics/node/wait/turns.ts';
 import { findDeleted } from '#broker/cluster/jetstream/find-deleted.ts';
 import type { Actor, NodeName, NodeState } from '#broker/cluster/lab/model/node.ts';
 import { goDurationMs, nodesAcross, type Routez, type StreamDetail, type Varz } from '#broker/cluster/monitor/index.ts';
@@ -9,7 +10,6 @@ import type { RaftGroup, RaftLog } from '#broker/cluster/raft/model/raft.ts';
 import { GivenUpCounts } from '#features/target/service/given-up-counts.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { Urgency } from '#platform/rpc/cell.ts';
-import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
 import type { LabListener } from './lab-listener.ts';
 import type { LabRun } from './lab-run.ts';
 import type { LabStatus } from './lab-status.ts';

@@ -1,6 +1,6 @@
+import { Turns } from '#basics/node/wait/turns.ts';
 import { completeSubject } from '#basics/subject/complete.ts';
 import type { OutputOf } from '#features/contracts.ts';
-import { Turns } from '#platform/rpc/turns.ts';
 import type { Design } from '../model/document.ts';
 import { plannedTokens } from '../model/match/planned-tokens.ts';
 import { placeholdersByName } from '../model/placeholder.ts';

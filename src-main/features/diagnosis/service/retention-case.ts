@@ -163,7 +163,7 @@ export async function uncheckedRetention(
 function markerHeader(stream: string, headers: StoredMessage['headers']): string | undefined {
   const names = ['Nats-Marker-Reason', ...(stream.startsWith('KV_') ? ['KV-Operation'] : [])];
   return headers
-    .find(([name, value]) => names.includes(name) && operationOf(new Map([[name, value]])) !== 'put')
+    .find(([name, value]) => names.includes(name) && operationOf([[name, value]]) !== 'put')
     ?.join(': ');
 }
 

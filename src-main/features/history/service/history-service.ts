@@ -1,6 +1,6 @@
+import { forEachInTurns } from '#basics/node/wait/turns.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { forEachInTurns } from '#platform/rpc/turns.ts';
 import { history as historyPart } from '../contract.ts';
 import { parseAssetId } from '../model/asset.ts';
 import type { Change, SeenChange } from '../model/change.ts';

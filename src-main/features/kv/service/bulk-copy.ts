@@ -7,7 +7,7 @@ import { chosenKeys } from './chosen-keys.ts';
 import { fateOf, markEntry, putEntry, type KeyTools } from './entries.ts';
 import { refusedItem, type BulkItem } from './jobs/bulk-job.ts';
 import { IS_THERE, KeyPlan, TTL_NOT_ALLOWED } from './key-plan.ts';
-import { operationOfStored, valueOf } from './kv-message.ts';
+import { operationOf, valueOf } from './kv-message.ts';
 
 /** Plans a copy or move of keys. Returns the plan, and one bulk job item for each chosen key. */
 export async function planCopy(
@@ -55,7 +55,7 @@ function copyItem(
     key: target,
     async run(writeId) {
       const source = await readFromLeader(tools.account, from.stream, { last_by_subj: `${from.prefix}${key}` });
-      if (source === null || operationOfStored(source) !== 'put') return 'skipped';
+      if (source === null || operationOf(source.headers) !== 'put') return 'skipped';
       try {
         const expect = copy.existing === 'overwrite' ? ({ at: 'any' } as const) : ({ at: 'absent' } as const);
         await putEntry(tools, to, { key: target, ...valueOf(source), expect, writeId });

@@ -4,7 +4,7 @@ import type { BucketInfo } from './bucket-info.ts';
 import { deleteEntry } from './delete-entry.ts';
 import { fateOf, markEntry, type KeyTools } from './entries.ts';
 import type { BulkItem } from './jobs/bulk-job.ts';
-import { operationOfStored } from './kv-message.ts';
+import { operationOf } from './kv-message.ts';
 import { toDeletedKey, type DeletedKeys } from './undo-buffer.ts';
 
 /** Maximum size of the values that Jetlab keeps to undo one bulk delete. */
@@ -78,7 +78,7 @@ export function markerItems(tools: KeyTools, bucketInfo: BucketInfo, keys: Itera
       key,
       async run() {
         const marker = await newest();
-        if (marker === null || operationOfStored(marker) === 'put') return 'skipped';
+        if (marker === null || operationOf(marker.headers) === 'put') return 'skipped';
         const context = { request: `the removal of the marker of ${key}`, stream: bucketInfo.stream };
         // Purges only up to the marker, so that a value that is written concurrently is not lost.
         await tools.account.api.purgeStream(bucketInfo.stream, { filter, seq: marker.seq + 1 }, context);

@@ -1,5 +1,6 @@
 import { subjectMatches } from '#basics/subject/subject.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
 import type { KvChosen } from '../model/kv-bulk.ts';
@@ -32,7 +33,8 @@ export async function chosenKeys(
   await readWhole(options, (message) => {
     const key = message.subject.slice(bucketInfo.prefix.length);
     if (!isChosen(key)) return;
-    if (operationOf(message.headers) === 'put') keys.set(key, { hasTtl: message.headers?.has('Nats-TTL') === true });
+    if (operationOf(message.headers) === 'put')
+      keys.set(key, { hasTtl: headerValue(message.headers, 'Nats-TTL') !== undefined });
     else keys.delete(key);
   });
   return keys;

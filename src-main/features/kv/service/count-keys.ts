@@ -1,5 +1,6 @@
 import type { StreamConfig } from '#basics/nats/stream-config/schema.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { KeyCounts } from '../model/key-counts.ts';
 import { kvDraftOf, renamedKeyPrefix } from '../model/kv-config.ts';
@@ -26,7 +27,7 @@ async function countWithTtls(account: AccountSession, { stream, prefix }: Bucket
     await readWhole(
       { account: () => account, stream, filter: `${prefix}>`, from: 'last-per-subject', headersOnly: true },
       ({ subject, headers }) => {
-        const hasTtl = !['', 'never'].includes(headers?.get('Nats-TTL') ?? '');
+        const hasTtl = !['', 'never'].includes(headerValue(headers, 'Nats-TTL') ?? '');
         states.set(subject, operationOf(headers) === 'put' ? (hasTtl ? 'expiring' : 'value') : 'marker');
       },
       { signal: AbortSignal.timeout(TIMEOUT_MS), giveUpMs: 0 },

@@ -1,11 +1,12 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#basics/errors/errors.ts';
 import { readFromLeader, type StoredMessage } from '#features/bucket/service/read-message.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import { kvError } from '../model/errors.ts';
 import type { KvExpect } from '../model/kv-entry.ts';
 import { existingSubject, type BucketInfo } from './bucket-info.ts';
 import { markEntry, type KeyTools } from './entries.ts';
-import { operationOfStored } from './kv-message.ts';
+import { operationOf } from './kv-message.ts';
 
 /**
  * The maximum number of attempts to delete a key. Without a limit, other clients that keep writing the key could make
@@ -31,12 +32,12 @@ export async function deleteEntry(
   const subject = existingSubject(bucketInfo, key);
   for (let tries = 1; ; tries += 1) {
     const last = await readFromLeader(tools.account, bucketInfo.stream, { last_by_subj: subject });
-    const hidden = last !== null && operationOfStored(last) === 'put' ? last : null;
+    const hidden = last !== null && operationOf(last.headers) === 'put' ? last : null;
     if (hidden !== null) options.onRead?.(hidden);
-    else if (last !== null && writeId !== undefined && last.headers.get('Nats-Msg-Id')?.[0] === writeId) {
+    else if (last !== null && writeId !== undefined && headerValue(last.headers, 'Nats-Msg-Id') === writeId) {
       return { revision: last.seq, hidden: null };
     } else if (options.expect.at === 'any') {
-      const why = last === null ? 'no revision' : operationOfStored(last);
+      const why = last === null ? 'no revision' : operationOf(last.headers);
       throw kvError('key-not-found', { bucket: bucketInfo.bucket, key, why });
     }
     const expect =

@@ -1,5 +1,6 @@
 import { readFromLeader } from '#features/bucket/service/read-message.ts';
 import { ttlMillis } from '#features/message/model/ttl.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { ReadMessage } from '#features/message/service/ordered-reader.ts';
 import { readStream, subjectCounts } from '#features/stream/service/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
@@ -48,7 +49,7 @@ export class EndedKeys {
 
   saw({ subject, seq, time, headers }: ReadMessage): void {
     const isPut = operationOf(headers) === 'put';
-    const ttl = isPut ? ttlMillis(headers?.get('Nats-TTL') ?? '') : null;
+    const ttl = isPut ? ttlMillis(headerValue(headers, 'Nats-TTL') ?? '') : null;
     if (ttl === null) this.#expiring.delete(subject);
     else this.#expiring.set(subject, { revision: seq, endsAt: time + ttl });
     this.#known?.delete(subject);

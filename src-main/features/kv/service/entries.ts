@@ -11,11 +11,12 @@ import {
 } from '#features/bucket/service/read-message.ts';
 import type { InputOf, OutputOf } from '#features/contracts.ts';
 import { ttlHeader } from '#features/message/model/ttl.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
 import type { KvExpect, KvReadSource, KvRevision } from '../model/kv-entry.ts';
 import { existingSubject, readSubject, writeSubject, type BucketInfo } from './bucket-info.ts';
-import { entryOf, operationOfStored, revisionOf, type StoredValue } from './kv-message.ts';
+import { entryOf, operationOf, revisionOf, type StoredValue } from './kv-message.ts';
 
 /** What is needed to read and write single keys. */
 export interface KeyTools {
@@ -156,9 +157,9 @@ async function storeExpecting(account: AccountSession, bucketInfo: BucketInfo, w
     if (!isJetlabError(error, 'revision-conflict')) throw error;
     const last = await readFromLeader(account, bucketInfo.stream, { last_by_subj: write.subject });
     const id = write.headers['Nats-Msg-Id'];
-    if (last !== null && id !== undefined && last.headers.get('Nats-Msg-Id')?.[0] === id)
+    if (last !== null && id !== undefined && headerValue(last.headers, 'Nats-Msg-Id') === id)
       return { seq: last.seq, isRepeat: true };
-    const isGone = last !== null && operationOfStored(last) !== 'put';
+    const isGone = last !== null && operationOf(last.headers) !== 'put';
     if (expect.at === 'revision' || !isGone) throw error;
     return guarded(last.seq);
   }
@@ -238,11 +239,11 @@ export async function fateOf(
   const subject = readSubject(bucketInfo, key);
   const newest = await readFromLeader(tools.account, bucketInfo.stream, { last_by_subj: subject });
   let seq = 1;
-  if (newest?.headers.get('Nats-Msg-Id')?.[0] === writeId) return { stored: true, revision: newest.seq };
+  if (newest && headerValue(newest.headers, 'Nats-Msg-Id') === writeId) return { stored: true, revision: newest.seq };
   for (let tries = 0; tries < MAX_HISTORY && newest !== null; tries += 1) {
     const message = await readFromLeader(tools.account, bucketInfo.stream, { seq, next_by_subj: subject });
     if (message === null) break;
-    if (message.headers.get('Nats-Msg-Id')?.[0] === writeId) return { stored: true, revision: message.seq };
+    if (headerValue(message.headers, 'Nats-Msg-Id') === writeId) return { stored: true, revision: message.seq };
     seq = message.seq + 1;
   }
   return { stored: false, revision: null };

@@ -1,6 +1,7 @@
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { ItemOf } from '#features/contracts.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { ReadMessage } from '#features/message/service/ordered-reader.ts';
 import { ExportMask, type KnownSecrets } from '#features/message/service/secret-values.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
@@ -101,9 +102,9 @@ function entryOfRead(
     operation: operationOf(headers),
     size: message.data.length,
     value: mask.bytes(message.data),
-    ttl: headers?.get('Nats-TTL') || null,
+    ttl: headerValue(headers, 'Nats-TTL') || null,
     headers: Object.fromEntries(
-      Object.entries(applicationHeaders(headers ?? [])).map(([name, values]) => [
+      Object.entries(applicationHeaders(headers)).map(([name, values]) => [
         name,
         values.map((value) => mask.text(value)),
       ]),

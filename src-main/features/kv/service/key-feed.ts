@@ -1,6 +1,7 @@
 import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
 import { readDirectBatch } from '#features/bucket/service/read-message.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import { OrderedReader, type ReadMessage } from '#features/message/service/ordered-reader.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
@@ -135,7 +136,7 @@ class Following {
     const key = message.subject.slice(prefixLength);
     if (!this.#isListed) this.#pending = message.pending;
     if (this.#query.contains === '' || key.includes(this.#query.contains)) {
-      const size = Number(message.headers?.get('Nats-Msg-Size') ?? 0);
+      const size = Number(headerValue(message.headers, 'Nats-Msg-Size') ?? 0);
       this.#rows.add(key, message.seq, message.time, size, operationOf(message.headers));
       if (this.#isListed) this.#changes += 1;
       else this.#listed += 1;
@@ -210,7 +211,7 @@ class Following {
         const read = await readDirectBatch(this.#parts.account(), bucketInfo.stream, query, (message) => {
           const key = message.subject.slice(bucketInfo.prefix.length);
           if (!key.includes(this.#query.contains)) return;
-          const operation = operationOf({ get: (name) => message.headers.get(name)?.[0] });
+          const operation = operationOf(message.headers);
           rows.add(key, message.seq, message.time, message.data.length, operation);
         });
         if (this.#isClosed || this.#isListed) return;

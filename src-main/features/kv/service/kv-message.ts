@@ -1,28 +1,19 @@
 import type { StoredMessage } from '#features/bucket/service/read-message.ts';
+import { headerValue, type MessageHeaders } from '#features/message/service/message-headers.ts';
 import { isProtocolHeader } from '../model/application-headers.ts';
 import type { KvEntry, KvOperation } from '../model/kv-entry.ts';
-
-interface Headers {
-  get(name: string): string | undefined;
-}
 
 /**
  * Returns the KV operation that a message's headers express (ADR-8). The server's marker for an expired key is
  * recognised by its `Nats-Marker-Reason` header. Client libraries report that marker as a purge.
  */
-export function operationOf(headers: Headers | undefined): KvOperation {
-  if (headers === undefined) return 'put';
-  const reason = headers.get('Nats-Marker-Reason');
+export function operationOf(headers: MessageHeaders): KvOperation {
+  const reason = headerValue(headers, 'Nats-Marker-Reason');
   if (reason === 'MaxAge') return 'expired';
   if (reason === 'Purge') return 'purge';
   if (reason === 'Remove') return 'delete';
-  const operation = headers.get('KV-Operation');
+  const operation = headerValue(headers, 'KV-Operation');
   return operation === 'DEL' ? 'delete' : operation === 'PURGE' ? 'purge' : 'put';
-}
-
-/** Like `operationOf`, for a message from a direct read. */
-export function operationOfStored({ headers }: StoredMessage): KvOperation {
-  return operationOf({ get: (name) => headers.get(name)?.[0] });
 }
 
 /** A value with its headers and TTL: everything that is needed to copy or restore it. */
@@ -38,13 +29,16 @@ export function valueOf(message: StoredMessage): StoredValue {
   return {
     value: message.data,
     headers: applicationHeaders(message.headers),
-    ttl: message.headers.get('Nats-TTL')?.[0],
+    ttl: headerValue(message.headers, 'Nats-TTL'),
   };
 }
 
 /** The headers without those of the KV protocol. */
-export function applicationHeaders(headers: Iterable<[string, readonly string[]]>): Record<string, string[]> {
-  return Object.fromEntries([...headers].flatMap(([name, all]) => (isProtocolHeader(name) ? [] : [[name, [...all]]])));
+export function applicationHeaders(headers: MessageHeaders): Record<string, string[]> {
+  const byName = new Map<string, string[]>();
+  for (const [name, value] of headers)
+    if (!isProtocolHeader(name)) byName.set(name, [...(byName.get(name) ?? []), value]);
+  return Object.fromEntries(byName);
 }
 
 export function entryOf(message: StoredMessage, prefix: string): KvEntry {
@@ -60,8 +54,8 @@ export function revisionOf(message: StoredMessage, prefix: string) {
     key: message.subject.slice(prefix.length),
     revision: message.seq,
     time: message.time,
-    operation: operationOfStored(message),
+    operation: operationOf(message.headers),
     size: message.data.length,
-    ttl: message.headers.get('Nats-TTL')?.[0] ?? null,
+    ttl: headerValue(message.headers, 'Nats-TTL') ?? null,
   };
 }

@@ -1,5 +1,6 @@
 import { readDirectBatch, readFromLeader, type StoredMessage } from '#features/bucket/service/read-message.ts';
 import type { OutputOf } from '#features/contracts.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { operationOf } from './kv-message.ts';
@@ -31,7 +32,7 @@ export async function readRecentMessages(
     subjects,
     stream: bucketInfo.stream,
     messages: messages.slice(-options.count).map((message) => {
-      const headers = { get: (name: string) => message.headers.get(name)?.[0] };
+      const { headers } = message;
       return {
         seq: message.seq,
         subject: message.subject,
@@ -39,7 +40,7 @@ export async function readRecentMessages(
         operation: operationOf(headers),
         size: message.data.length,
         time: message.time,
-        rollup: headers.get('Nats-Rollup') !== undefined,
+        rollup: headerValue(headers, 'Nats-Rollup') !== undefined,
         isNewest: newest.get(message.subject) === message.seq,
       };
     }),

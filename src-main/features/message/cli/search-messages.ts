@@ -55,12 +55,13 @@ export async function search(
 /** @throws JetlabError `search-failed` unless every message was checked */
 function conclude({ out }: Cli, stream: string, state: SearchState | null): void {
   if (state === null) throw messageError('search-failed', { stream, reason: 'Jetlab has forgotten it.' });
-  const { at, problem, found, scanned, unjudged, rows, skipped } = state;
+  const { at, problem, found, scanned, unjudged, rows, skipped, remarks } = state;
   out.remark(
     [
       `${formatCount(found)} of ${formatCountOf(scanned, 'message')} matched.`,
       ...(found > rows.length ? [`These are the first ${formatCount(rows.length)}.`] : []),
       ...(unjudged > 0 ? [`${formatCountOf(unjudged, 'payload')} could not be checked.`] : []),
+      ...remarks,
     ].join(' '),
   );
   if (at !== 'done') throw messageError('search-failed', { stream, reason: problem ?? 'It was stopped.' });

@@ -130,6 +130,8 @@ export const SearchState = z.object({
   stream: z.string().nullable(),
   /** The streams that a search of all could not read to their end, each as a sentence with the reason. */
   skipped: z.array(z.string()),
+  /** What else limits the result, each as a sentence. */
+  remarks: z.array(z.string()),
   query: SearchQuery,
   at: z.enum(['running', 'stopped', 'done', 'failed']),
   /** Why the search failed, as a sentence. */

@@ -1,5 +1,6 @@
 import { storedTimeOf, type DeliveryInfo } from '#basics/nats/ack-subject.ts';
 import type { Frame } from '#broker/cluster/link/frame.ts';
+import type { MessageHeaders } from './message-headers.ts';
 import type { RawMessage, StoredMessage } from './stored-message.ts';
 
 /*
@@ -15,7 +16,7 @@ const SEQUENCE = 'Nats-Sequence: ';
 const TIME = 'Nats-Time-Stamp: ';
 const PREVIOUS = 'Nats-Last-Sequence: ';
 const [LINE_FEED, CARRIAGE_RETURN, ZERO] = [10, 13, 48];
-const NO_HEADERS: StoredMessage['headers'] = Object.freeze([]);
+const NO_HEADERS: MessageHeaders = Object.freeze([]);
 
 /** The answer to a direct get that has a message. */
 export class DirectAnswer implements RawMessage {
@@ -101,10 +102,10 @@ export function asRaw(message: StoredMessage): RawMessage {
 }
 
 /** Decodes a frame that has a status, such as `NATS/1.0 204 EOB`, in place of a message. The code is 0 without one. */
-export function decodeStatus(frame: Frame): { code: number; description: string; headers: Map<string, string> } {
+export function decodeStatus(frame: Frame): { code: number; description: string; headers: MessageHeaders } {
   const block = headerBlockOf(frame);
   const [, code = 0, description = ''] = /^NATS\/1\.0 (\d+) *([^\r]*)/.exec(block) ?? [];
-  return { code: Number(code), description, headers: new Map(decodeHeaders(block).headers) };
+  return { code: Number(code), description, headers: decodeHeaders(block).headers };
 }
 
 /** Decodes a block of headers: the line `NATS/1.0`, a line for each header, and an empty line. */

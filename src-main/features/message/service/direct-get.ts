@@ -10,6 +10,7 @@ import { subscribeFrames } from '#platform/nats/subscribe-frames.ts';
 import { messageError } from '../model/errors.ts';
 import { asRaw, decodeStatus, DirectAnswer } from './decode-message.ts';
 import { readFromLeader } from './leader-get.ts';
+import { headerValue } from './message-headers.ts';
 import type { DirectQuery, RawMessage, Servers, StoredMessage } from './stored-message.ts';
 
 export interface DirectRead {
@@ -166,8 +167,9 @@ function ask(
     }
     const { code, description, headers } = decodeStatus(frame);
     // The end marker too names the sequence of the message before it.
-    if (code === 204 && Number(headers.get('Nats-Last-Sequence') ?? 0) !== lastSeq) cut();
-    else if (code === 204 && count > 0) resolve({ at: 'read', pending: Number(headers.get('Nats-Num-Pending') ?? 0) });
+    if (code === 204 && Number(headerValue(headers, 'Nats-Last-Sequence') ?? 0) !== lastSeq) cut();
+    else if (code === 204 && count > 0)
+      resolve({ at: 'read', pending: Number(headerValue(headers, 'Nats-Num-Pending') ?? 0) });
     else if (code === 204 || code === 404) resolve({ at: 'nothing' });
     else if (code === 503) fail(natsError('no-leader', { asset: stream }));
     else {

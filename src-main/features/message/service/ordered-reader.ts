@@ -1,12 +1,16 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { createInbox, type Msg, type MsgHdrs, type Subscription } from '@nats-io/nats-core';
+import { createInbox, type Subscription } from '@nats-io/nats-core';
 import { translateClientError } from '#basics/errors/client-errors.ts';
 import { isJetlabError, type JetlabError } from '#basics/errors/errors.ts';
 import { readAckSubject } from '#basics/nats/ack-subject.ts';
 import { apiSubjects } from '#basics/nats/api-subjects.ts';
+import { forEachInTurns } from '#basics/node/wait/turns.ts';
+import type { Frame } from '#broker/cluster/link/frame.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { forEachInTurns } from '#platform/rpc/turns.ts';
+import { subscribeFrames } from '#platform/nats/subscribe-frames.ts';
 import { createReader } from './create-reader.ts';
+import { decodeStatus, Delivery } from './decode-message.ts';
+import { headerValue, type MessageHeaders } from './message-headers.ts';
 
 /** A message as a consumer delivers it. */
 export interface ReadMessage {
@@ -16,7 +20,7 @@ export interface ReadMessage {
   time: number;
   /** The number of matching messages that were still undelivered when the server sent this one. */
   pending: number;
-  headers: MsgHdrs | undefined;
+  headers: MessageHeaders;
   /** Empty if the reader asked only for headers. */
   data: Uint8Array;
 }
@@ -164,43 +168,42 @@ export class OrderedReader {
     // consumer, which avoids a detour over a route.
     const connection = account.pick(context.request, [node]);
     const life = new ConsumerLife((subject) => connection.publish(subject));
-    const subscription = connection.subscribe(inbox, { callback: this.#receiver(life) });
+    const onError = (error: Error): void => life.end(error.message);
     try {
-      return await life.over(signal, subscription);
+      using frames = subscribeFrames(connection, inbox, { onFrame: this.#receiver(life), onError });
+      return await life.over(signal, frames.subscription);
     } finally {
-      subscription.unsubscribe();
       if (!connection.isClosed()) connection.publish(apiSubjects.deleteConsumer(stream, name));
     }
   }
 
   /**
-   * Returns the subscription's callback. One socket read can bring ten thousand messages, so they are queued and
+   * Returns the subscription's receiver of frames. One socket read can bring ten thousand messages, so they are queued and
    * handled over several event loop turns. Flow control requests wait in the same queue, which bounds its length.
    */
-  #receiver(life: ConsumerLife): (error: Error | null, message: Msg) => void {
-    let queue: Msg[] = [];
+  #receiver(life: ConsumerLife): (frame: Frame) => void {
+    let queue: Frame[] = [];
     let isDraining = false;
     const drain = async (): Promise<void> => {
       isDraining = true;
       while (queue.length > 0) {
         const batch = queue;
         queue = [];
-        await forEachInTurns(batch, (message) => life.isOver || this.#take(message, life));
+        await forEachInTurns(batch, (frame) => life.isOver || this.#take(frame, life));
       }
       isDraining = false;
     };
-    return (error, message) => {
-      if (error) return life.end(error.message);
-      life.receivedAt = performance.now();
-      queue.push(message);
+    return (frame) => {
+      life.hasReceived = true;
+      queue.push(frame);
       if (!isDraining) drain().catch((thrown: unknown) => life.end(String(thrown)));
     };
   }
 
-  #take(message: Msg, life: ConsumerLife): void {
-    const ack = readAckSubject(message.reply);
+  #take(frame: Frame, life: ConsumerLife): void {
+    const ack = readAckSubject(frame.reply ?? undefined);
     if (ack === null) {
-      life.control(message);
+      life.control(frame);
       return;
     }
     // A list that began again may lose messages before the first new one, because the reader has seen them.
@@ -217,21 +220,15 @@ export class OrderedReader {
       return;
     }
     this.#next = ack.streamSeq + 1;
-    this.#options.onMessage({
-      subject: message.subject,
-      seq: ack.streamSeq,
-      time: Math.floor(ack.storedAt),
-      pending: ack.pending,
-      headers: message.headers,
-      data: message.data,
-    });
+    const { subject, seq, headers, data } = new Delivery(frame, ack).decode();
+    this.#options.onMessage({ subject, seq, time: Math.floor(ack.storedAt), pending: ack.pending, headers, data });
   }
 }
 
 /** Tracks the state of the reader's current consumer, from its creation until it is lost. */
 class ConsumerLife {
   delivered = 0;
-  receivedAt = performance.now();
+  hasReceived = false;
   readonly #ended = Promise.withResolvers<string>();
   isOver = false;
   readonly #publish: (subject: string) => void;
@@ -241,11 +238,12 @@ class ConsumerLife {
   }
 
   /** Handles flow control requests and heartbeats, which have status 100. Any other status ends the consumer. */
-  control(message: Msg): void {
-    if (message.headers?.code !== 100) return this.end(message.headers?.description ?? 'an unknown message');
-    if (message.reply) return void message.respond();
-    const stalled = message.headers.get('Nats-Consumer-Stalled');
-    const last = Number(message.headers.get('Nats-Last-Consumer'));
+  control(frame: Frame): void {
+    const { code, description, headers } = decodeStatus(frame);
+    if (code !== 100) return this.end(description || 'an unknown message');
+    if (frame.reply !== null) return this.#publish(frame.reply);
+    const stalled = headerValue(headers, 'Nats-Consumer-Stalled');
+    const last = Number(headerValue(headers, 'Nats-Last-Consumer'));
     if (last > this.delivered) return this.end(`message ${this.delivered + 1} did not arrive`);
     if (stalled) this.#publish(stalled);
   }
@@ -256,9 +254,11 @@ class ConsumerLife {
   }
 
   async over(signal: AbortSignal, subscription: Subscription): Promise<string> {
+    let receivedAt = performance.now();
     const timer = setInterval(() => {
       if (subscription.isClosed()) this.end(CONNECTION_LOST);
-      if (performance.now() - this.receivedAt > SILENCE_MS) this.end('no heartbeat came');
+      if (this.hasReceived) [this.hasReceived, receivedAt] = [false, performance.now()];
+      if (performance.now() - receivedAt > SILENCE_MS) this.end('no heartbeat came');
     }, POLL_MS);
     const stop = () => this.end('closed');
     signal.addEventListener('abort', stop, { once: true });

@@ -1,5 +1,6 @@
 import type { Frame } from '#broker/cluster/link/frame.ts';
 import type { NodeConnections } from '#platform/nats/node-connections.ts';
+import type { MessageHeaders } from './message-headers.ts';
 
 /** A message in a stream. */
 export interface StoredMessage {
@@ -7,8 +8,8 @@ export interface StoredMessage {
   subject: string;
   /** RFC 3339 with nanoseconds, as in the server's answer. */
   time: string;
-  /** Headers of the message itself, in order; names can occur several times. */
-  headers: readonly (readonly [name: string, value: string])[];
+  /** Those of the message itself, without the ones that the server adds to its answer. */
+  headers: MessageHeaders;
   /** The size of the headers on the wire, in bytes. */
   headerBytes: number;
   data: Uint8Array;

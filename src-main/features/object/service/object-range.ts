@@ -1,4 +1,5 @@
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import { readMessage } from '#features/message/service/read-message.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { ObjectEntry } from '../model/object.ts';
@@ -87,7 +88,7 @@ async function readChunkPositions(account: AccountSession, bucket: string, entry
   const filter = chunkSubject(bucket, entry.nuid);
   await readWhole(
     { account: () => account, stream: streamOf(bucket), filter, from: 'all', headersOnly: true },
-    ({ seq, headers }) => void chunks.push({ seq, size: Number(headers?.get('Nats-Msg-Size') ?? 0) }),
+    ({ seq, headers }) => void chunks.push({ seq, size: Number(headerValue(headers, 'Nats-Msg-Size') ?? 0) }),
   );
   return chunks;
 }

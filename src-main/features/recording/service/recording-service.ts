@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { basename } from 'node:path';
 import { JetlabError } from '#basics/errors/errors.ts';
+import { forEachInTurns } from '#basics/node/wait/turns.ts';
 import type { LabSnapshot } from '#broker/cluster/lab/model/lab.ts';
 import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import { RECORDED_TOPICS } from '#features/contract-names.ts';
@@ -8,7 +9,6 @@ import type { RecordedTopic } from '#features/contracts.ts';
 import type { TimelineEvent } from '#features/event/model/event.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type ItemSource, type Served, type ValueSource } from '#platform/rpc/serve.ts';
-import { forEachInTurns } from '#platform/rpc/turns.ts';
 import { recording as recordingPart } from '../contract.ts';
 import { recordingError } from '../model/errors.ts';
 import { FrameCursor } from '../model/frames.ts';

@@ -1,9 +1,9 @@
 import { closeSync, openSync, rmSync, writeSync } from 'node:fs';
 import { promisify } from 'node:util';
 import { gzip, gzipSync } from 'node:zlib';
+import { setTimeoutInTurn, type TurnTimer } from '#basics/node/wait/turns.ts';
 import type { LogLine } from '#broker/cluster/lab/model/node.ts';
 import type { Urgency } from '#platform/rpc/serve.ts';
-import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
 import { deltaOf, type Delta } from '../model/delta.ts';
 import { applyFrame, type Frame, type RecordedValues } from '../model/frames.ts';
 import type { RecordingBounds } from './bounds.ts';

@@ -1,5 +1,5 @@
+import { forEachInTurns, nextTurn } from '#basics/node/wait/turns.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { forEachInTurns, nextTurn } from '#platform/rpc/turns.ts';
 import type { StreamDetail } from '../model/stream.ts';
 import { streamDetail } from './stream-info.ts';
 

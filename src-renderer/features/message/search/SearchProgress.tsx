@@ -53,6 +53,7 @@ export function SearchProgress({ state, gone = 0, lastSeq }: SearchProgressProps
           {state.skipped.join(' ')}
         </Note>
       )}
+      {state.remarks.length > 0 && <span className={styles.caption}>{state.remarks.join(' ')}</span>}
       {found > rows.length && !isRunning && (
         <Note kind="late">
           The list shows the first {count(rows.length)} of {count(found)} messages. Add conditions to see the others.

@@ -90,7 +90,8 @@ export function SearchResults({ state, selected, onSelect, onShow }: SearchResul
   );
 }
 
-function emptyText({ at, stream, skipped }: SearchState): string {
-  if (at !== 'done' || skipped.length > 0) return 'No messages found yet.';
+function emptyText({ at, stream, skipped, remarks }: SearchState): string {
+  if (at !== 'done') return 'No messages found yet.';
+  if (skipped.length + remarks.length > 0) return 'Nothing was found in what Jetlab searched.';
   return stream === null ? 'No message has this text.' : 'No message matches all conditions.';
 }

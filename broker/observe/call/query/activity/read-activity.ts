@@ -1,4 +1,4 @@
-import { turnTaker } from '#basics/node/wait/turn-taker.ts';
+import { BRIEF_MS, Turns } from '#basics/node/wait/turns.ts';
 import { subjectMatches } from '#basics/subject/subject.ts';
 import type { CallLog } from '../../call-log.ts';
 import type { ActivityQuery, StreamActivity } from '../../model/activity.ts';
@@ -28,17 +28,17 @@ export async function readActivity(log: CallLog, { account, streams }: ActivityQ
     else if (!subjects?.length || subjects.some((filter) => subjectMatches(call.subject, filter)))
       own.publishes.push(call);
   });
-  const takeTurns = turnTaker();
+  const turns = new Turns(BRIEF_MS);
   const all: StreamActivity[] = [];
   for (const { asked, publishes, others } of found.values()) {
     const byConsumer = Map.groupBy(others, ({ consumer }) => consumer?.name);
     const consumers = [];
     for (const { name, createdAt } of asked.consumers) {
-      await takeTurns();
+      if (turns.isDue) await turns.give();
       const calls = (byConsumer.get(name) ?? []).slice(-MAX_CALLS).filter(({ at }) => at >= createdAt);
       consumers.push(activityOfConsumer(name, calls));
     }
-    await takeTurns();
+    if (turns.isDue) await turns.give();
     const newest = publishes.slice(-MAX_CALLS);
     all.push({
       name: asked.name,

@@ -1,5 +1,5 @@
 import { deserialize } from 'node:v8';
-import { forEachInTurns } from '#platform/rpc/turns.ts';
+import { forEachInTurns } from '#basics/node/wait/turns.ts';
 import { runInThread } from '#platform/worker-thread.ts';
 import type { DesignList } from '../../model/document.ts';
 import type { ParsedDesign } from '../../model/text/parse.ts';

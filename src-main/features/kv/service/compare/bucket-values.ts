@@ -1,6 +1,7 @@
 import { commandError } from '#basics/errors/command-errors.ts';
 import { formatBytes } from '#basics/text/bytes.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../../model/errors.ts';
 import { checkKeyPattern } from '../../model/kv-key.ts';
@@ -42,11 +43,11 @@ export async function bucketValues(
           }),
         );
       }
-      const ttl = headers?.get('Nats-TTL');
+      const ttl = headerValue(headers, 'Nats-TTL');
       values.set(key, {
         value: data.slice(),
         revision: seq,
-        headers: applicationHeaders(headers ?? []),
+        headers: applicationHeaders(headers),
         ...(ttl ? { ttl } : {}),
       });
     },

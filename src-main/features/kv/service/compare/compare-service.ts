@@ -1,6 +1,7 @@
 import { randomUUID } from 'node:crypto';
 import { commandError } from '#basics/errors/command-errors.ts';
 import type { ConnectionId } from '#basics/nats/connection.ts';
+import { forEachInTurns } from '#basics/node/wait/turns.ts';
 import { subjectMatches } from '#basics/subject/subject.ts';
 import { formatCountOf } from '#basics/text/count.ts';
 import { fieldDifferences, readDocument, takeFields, writeDocument } from '#basics/text/json-fields.ts';
@@ -8,7 +9,6 @@ import type { Actor } from '#broker/cluster/lab/model/node.ts';
 import type { InputOf } from '#features/contracts.ts';
 import type { OpenedTarget } from '#features/target/service/target.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { forEachInTurns } from '#platform/rpc/turns.ts';
 import { kvCompare } from '../../contract/kv-compare.ts';
 import type { KvComparison, KvDifference, KvOther, KvTaken } from '../../model/kv-compare.ts';
 import { existingSubject, findBucket, type BucketInfo } from '../bucket-info.ts';

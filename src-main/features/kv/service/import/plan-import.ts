@@ -1,6 +1,6 @@
+import { Turns } from '#basics/node/wait/turns.ts';
 import { formatBytes, formatLimitBytes } from '#basics/text/bytes.ts';
 import { formatCountOf } from '#basics/text/count.ts';
-import { Turns } from '#platform/rpc/turns.ts';
 import { kvError } from '../../model/errors.ts';
 import type { KvExisting, KvImportPlan, KvOddNames } from '../../model/kv-bulk.ts';
 import { checkKey, proposeKey } from '../../model/kv-key.ts';

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { formatBytes } from '#basics/text/bytes.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import { isMaskOf } from '#features/message/service/secret-values.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../../model/errors.ts';
@@ -52,8 +53,8 @@ export async function presentValues(
       present.set(key, {
         operation: operationOf(message.headers),
         value: compares ? message.data.slice() : null,
-        headers: applicationHeaders(message.headers ?? []),
-        hasTtl: Boolean(message.headers?.get('Nats-TTL')),
+        headers: applicationHeaders(message.headers),
+        hasTtl: Boolean(headerValue(message.headers, 'Nats-TTL')),
       });
     },
   );

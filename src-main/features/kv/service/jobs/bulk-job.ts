@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#basics/errors/errors.ts';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { Turns } from '#basics/node/wait/turns.ts';
 import { isTransient, isUndecided } from '#features/bucket/service/acked-write.ts';
-import { Turns } from '#platform/rpc/turns.ts';
 import { kvError } from '../../model/errors.ts';
 import type { KvJob } from '../../model/kv-bulk.ts';
 

@@ -1,4 +1,4 @@
-import type { MsgHdrs, NatsConnection } from '@nats-io/transport-node';
+import type { NatsConnection } from '@nats-io/transport-node';
 import { isAckSubject } from '#basics/nats/ack-subject.ts';
 import type { NodeName } from '#broker/cluster/lab/model/node.ts';
 import type { OutputOf } from '#features/contracts.ts';
@@ -6,7 +6,6 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { messageError } from '../../model/errors.ts';
 import type { LiveFilter, LiveRow, LiveSource, LiveSourceState, LiveStatus } from '../../model/live.ts';
 import type { SchemaRegistry } from '../payload/schema/schema-registry.ts';
-import { serviceErrorOf } from '../service-error.ts';
 import { MAX_RESPONSE_BYTES } from '../whole-messages.ts';
 import { Exchanges } from './exchanges.ts';
 import { FilteredView } from './filtered-view.ts';
@@ -134,8 +133,7 @@ export class LiveSession {
       this.#replies = openSource(
         { connection, account: this.#parts.account },
         { kind: 'core', subject: '_INBOX.>', queue: null },
-        ({ subject, payload, headers }) =>
-          this.#exchanges.answered({ at: Date.now(), subject, payload, error: errorOf(headers) }),
+        ({ subject, payload, error }) => this.#exchanges.answered({ at: Date.now(), subject, payload, error }),
         () => undefined,
       );
       await connection.flush().catch(() => undefined);
@@ -161,7 +159,11 @@ export class LiveSession {
     const message = ordinal === null ? null : this.#ring.at(ordinal);
     const row = this.#row(index);
     if (message === null || row === null) throw messageError('live-message-gone', {});
-    return { row, headers: message.headers ?? [], payload: Buffer.from(message.payload).toString('base64') };
+    return {
+      row,
+      headers: message.headers.map(([name, value]): [string, string] => [name, value]),
+      payload: Buffer.from(message.payload).toString('base64'),
+    };
   }
 
   messages(from: number, count: number, schemas: SchemaRegistry): OutputOf<'live.messages'> {
@@ -204,7 +206,7 @@ export class LiveSession {
       this.#skipped.paused++;
       return;
     }
-    const headers = headerPairs(message.headers);
+    const { headers } = message;
     this.#skipped.ring += this.#ring.push({ n, at, source: source.key, member, subject, reply, headers, payload, seq });
     this.#view.pushed();
   }
@@ -223,7 +225,7 @@ export class LiveSession {
       subject: message.subject,
       reply: message.reply,
       size: message.payload.length,
-      headers: message.headers?.length ?? 0,
+      headers: message.headers.length,
       seq: message.seq === 0 ? null : message.seq,
       head: payloadHead(message.payload),
       skippedBefore: before === null ? 0 : message.n - before.n - 1,
@@ -303,18 +305,4 @@ export class LiveSession {
       exchanges: { isWatched: this.#replies !== null, ...this.#exchanges.counts },
     };
   }
-}
-
-function headerPairs(headers: MsgHdrs | undefined): [string, string][] | null {
-  if (headers === undefined) return null;
-  return headers.keys().flatMap((name) => headers.values(name).map((value): [string, string] => [name, value]));
-}
-
-/**
- * Returns the error in a reply's headers: a service's error (ADR-32), or the server's 503 if there are no subscribers.
- */
-function errorOf(headers: MsgHdrs | undefined): string | null {
-  if (headers === undefined) return null;
-  if (headers.code > 0) return headers.code === 503 ? 'no responders' : `${headers.code} ${headers.description}`;
-  return serviceErrorOf(headers);
 }

@@ -1,11 +1,13 @@
 import type { Msg, MsgHdrs, NatsConnection, Subscription } from '@nats-io/transport-node';
 import { isAckSubject } from '#basics/nats/ack-subject.ts';
+import { TurnQueue } from '#basics/node/wait/turns.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { TurnQueue } from '#platform/rpc/turns.ts';
 import type { LiveSource as SourceSpec } from '../../model/live.ts';
 import { parseTemplate } from '../../model/message-template.ts';
 import { isForEverything, isProtocolTraffic } from '../../model/passing.ts';
+import type { MessageHeaders } from '../message-headers.ts';
 import { OrderedReader } from '../ordered-reader.ts';
+import { serviceErrorOf } from '../service-error.ts';
 
 export interface LiveServers {
   /** The live session's own connection, on which it receives the messages. */
@@ -19,8 +21,10 @@ export interface SourceMessage {
   member: number;
   subject: string;
   reply: string;
-  headers: MsgHdrs | undefined;
+  headers: MessageHeaders;
   payload: Uint8Array;
+  /** The error that the message reports, if it is a reply. */
+  error: string | null;
   /** 0 if the message does not come from a stream. */
   seq: number;
 }
@@ -92,7 +96,17 @@ function openCore(
 
 function ofCore(message: Msg, member: number): SourceMessage {
   const { subject, data: payload } = message;
-  return { member, subject, reply: message.reply ?? '', headers: message.headers, payload, seq: 0 };
+  const headers = [...(message.headers ?? [])].flatMap(([name, all]) => all.map((value) => [name, value] as const));
+  return { member, subject, reply: message.reply ?? '', headers, payload, error: errorOf(message.headers), seq: 0 };
+}
+
+/**
+ * Returns the error in a reply's headers: a service's error (ADR-32), or the server's 503 if there are no subscribers.
+ */
+function errorOf(headers: MsgHdrs | undefined): string | null {
+  if (headers === undefined) return null;
+  if (headers.code > 0) return headers.code === 503 ? 'no responders' : `${headers.code} ${headers.description}`;
+  return serviceErrorOf(headers);
 }
 
 /**
@@ -112,7 +126,7 @@ function openStream(
     from: FROM[spec.start],
     headersOnly: false,
     onMessage: ({ subject, headers, data: payload, seq }) =>
-      onMessage({ member: 0, subject, reply: '', headers, payload, seq }),
+      onMessage({ member: 0, subject, reply: '', headers, payload, error: null, seq }),
     onOpen: ({ missed }) =>
       onProblem(
         missed && `${spec.stream} deleted messages ${missed.from} to ${missed.to} before Jetlab could read them.`,

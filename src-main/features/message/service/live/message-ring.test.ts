@@ -12,7 +12,7 @@ function arrival(n: number, payload: string, subject = 'a'): Arrival {
     member: 0,
     subject,
     reply: null,
-    headers: null,
+    headers: [],
     payload: new TextEncoder().encode(payload),
     seq: 0,
   };

@@ -1,3 +1,4 @@
+import type { MessageHeaders } from '../message-headers.ts';
 import { ByteSlabs } from './byte-slabs.ts';
 
 export interface Arrival {
@@ -8,7 +9,7 @@ export interface Arrival {
   member: number;
   subject: string;
   reply: string | null;
-  headers: [string, string][] | null;
+  headers: MessageHeaders;
   payload: Uint8Array;
   /** 0 if the message does not come from a stream. */
   seq: number;

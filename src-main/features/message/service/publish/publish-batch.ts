@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { forEachInTurns } from '#platform/rpc/turns.ts';
+import { forEachInTurns } from '#basics/node/wait/turns.ts';
 import type { PublishDraft } from '../../model/publish-draft.ts';
 import type { PublishResult } from '../../model/publish.ts';
 import { headersOf, outgoingOf, type Outgoing } from './outgoing.ts';

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { toErrorData } from '#basics/errors/to-error-data.ts';
+import { Turns } from '#basics/node/wait/turns.ts';
 import { Pacer, sliceOf } from '#broker/cluster/load/index.ts';
 import type { Cell } from '#platform/rpc/cell.ts';
-import { Turns } from '#platform/rpc/turns.ts';
 import { judgeReply } from '../../model/judge-reply.ts';
 import type { PublishPlan, PublishResult, PublishRunStatus } from '../../model/publish.ts';
 import { SERVICE_ERROR_CODE } from '../service-error.ts';

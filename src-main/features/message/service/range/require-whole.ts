@@ -16,12 +16,12 @@ export interface Range {
 
 /**
  * Compares the number of messages that were read from a range with the leader's count. What the range has after the
- * read, it had during the read. This finds what the check of each batch cannot: a replica that lacks messages. If the
- * leader does not answer, the check of the batches stands alone.
+ * read, it had during the read. This finds what the check of each batch cannot: a replica that lacks messages. Returns
+ * `false` if the leader does not answer, so that the check of the batches stands alone.
  *
  * @throws JetlabError `read-incomplete`
  */
-export async function requireWhole({ api }: Pick<Servers, 'api'>, range: Range, read: number): Promise<void> {
+export async function requireWhole({ api }: Pick<Servers, 'api'>, range: Range, read: number): Promise<boolean> {
   const { stream, subject, from, to } = range;
   const context = { request: `the state of ${stream}`, stream, timeoutMs: INFO_TIMEOUT_MS };
   const leastStored = async (): Promise<number> => {
@@ -29,6 +29,7 @@ export async function requireWhole({ api }: Pick<Servers, 'api'>, range: Range, 
     const all = subject === null ? state.messages : Object.values(state.subjects ?? {}).reduce((a, b) => a + b, 0);
     return all - Math.max(0, from - state.first_seq) - Math.max(0, state.last_seq - to);
   };
-  const stored = await pollUntil(leastStored, (count) => count <= read, SETTLING).catch(() => 0);
-  if (stored > read) throw messageError('read-incomplete', { stream, counts: { read, stored } });
+  const stored = await pollUntil(leastStored, (count) => count <= read, SETTLING).catch(() => null);
+  if (stored !== null && stored > read) throw messageError('read-incomplete', { stream, counts: { read, stored } });
+  return stored !== null;
 }

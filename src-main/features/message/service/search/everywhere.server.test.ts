@@ -49,6 +49,7 @@ test('finds an id in payloads, headers, subjects, keys and the names of objects,
   const { hits, ...state } = await ended((await start()).id);
 
   expect(state).toMatchObject({ at: 'done', skipped: [], scanned: BULK + 4, found: ALL.length });
+  expect(state.remarks).toEqual(['The contents of objects were not searched, only their names and descriptions.']);
   expect(hits.toSorted()).toEqual(ALL.toSorted());
   expect(hits.slice(-3)).toEqual(IN_BULK);
 });

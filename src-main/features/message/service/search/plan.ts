@@ -7,7 +7,7 @@ import { withDetail } from '../facts.ts';
 import type { SearchRange } from './protocol.ts';
 
 /** What a search is going to read. */
-export interface SearchPlan extends Pick<SearchState, 'stream' | 'total' | 'skipped'> {
+export interface SearchPlan extends Pick<SearchState, 'stream' | 'total' | 'skipped' | 'remarks'> {
   ranges: SearchRange[];
 }
 
@@ -17,7 +17,7 @@ export function planStream(facts: StreamFacts, subject: string | null, start = 1
   const from = Math.max(start, first, 1);
   const total = Math.max(0, Math.round(((to - from + 1) * messages) / Math.max(1, to - first + 1)));
   const range = { stream, subject, from, to, allowDirect, begun: { from, scanned: 0 } };
-  return { stream, total, skipped: [], ranges: [range] };
+  return { stream, total, skipped: [], remarks: [], ranges: [range] };
 }
 
 /** Plans the search of all streams and buckets. The small ones come first, so that their matches come at once. */
@@ -34,12 +34,14 @@ export async function planEverywhere(account: AccountSession, subject: string | 
     if (state.messages === 0) return [];
     if (subject !== null || bucketKindOf(config) !== 'object') return [planStream(withDetail(null, detail), subject)];
     // Only the descriptions of objects. Their chunks are cut anywhere, so a search would miss some of their text.
-    return [{ ...planStream(withDetail(null, detail), '$O.*.M.>'), total: Math.ceil(state.subjects / 2) }];
+    const remarks = ['The contents of objects were not searched, only their names and descriptions.'];
+    return [{ ...planStream(withDetail(null, detail), '$O.*.M.>'), total: Math.ceil(state.subjects / 2), remarks }];
   });
   return {
     stream: null,
     total: plans.reduce((sum, { total }) => sum + total, 0),
     skipped,
+    remarks: [...new Set(plans.flatMap(({ remarks }) => remarks))],
     ranges: plans.toSorted((a, b) => a.total - b.total).flatMap(({ ranges }) => ranges),
   };
 }

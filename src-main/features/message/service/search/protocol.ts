@@ -39,9 +39,10 @@ export interface Progress {
   rows: SearchHit[];
 }
 
-/** A message from a search thread to the host. `next` ends the first range, with the reason if it is not whole. */
+/** A message from a search thread to the host. `next` and `skipped` end the first range. */
 export type SearchEvent =
   | ({ at: 'progress' } & Progress)
-  | { at: 'next'; error: ErrorData | null }
+  | { at: 'next'; isCounted: boolean }
+  | { at: 'skipped'; error: ErrorData }
   | { at: 'ended' }
   | { at: 'failed'; error: ErrorData };

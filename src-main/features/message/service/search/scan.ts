@@ -18,7 +18,8 @@ interface ScanOptions {
 
 /**
  * Checks each message of a range. It reports the first match at once, and its progress every 200 ms. `nextSeq` is
- * exact: every message before it was checked once. Returns whether it has reached the end.
+ * exact: every message before it was checked once. The end is `uncounted` if the leader did not say
+ * how many there are.
  *
  * @throws JetlabError `read-incomplete` if the stream has more messages than were checked
  */
@@ -26,7 +27,7 @@ export async function scanRange(
   servers: Servers,
   range: SearchRange,
   { mayMatch, judge, maxRows, notify, signal }: ScanOptions,
-): Promise<boolean> {
+): Promise<'whole' | 'uncounted' | 'stopped'> {
   const { stream, allowDirect, begun } = range;
   let [scanned, found, reportedAt] = [0, 0, performance.now()];
   let part = noProgress(range.from);
@@ -36,7 +37,7 @@ export async function scanRange(
   };
   try {
     for await (const messages of readRawRange(servers, range, { signal, allowDirect })) {
-      if (signal.aborted) return false;
+      if (signal.aborted) return 'stopped';
       const hadNone = found === 0;
       for (const raw of messages) {
         part.nextSeq = raw.seq + 1;
@@ -56,8 +57,8 @@ export async function scanRange(
   } finally {
     report();
   }
-  await requireWhole(servers, { ...range, from: begun.from }, begun.scanned + scanned);
-  return true;
+  const isCounted = await requireWhole(servers, { ...range, from: begun.from }, begun.scanned + scanned);
+  return isCounted ? 'whole' : 'uncounted';
 }
 
 function noProgress(nextSeq: number): Progress {

@@ -78,8 +78,13 @@ export class SearchRun {
     if (reported.at === 'failed') return this.#failed(reported.error.message);
     const { value } = this.state;
     const over = this.#ranges.shift();
-    if (over && reported.error)
+    if (over === undefined) return;
+    if (reported.at === 'skipped') {
       this.state.set({ ...value, skipped: [...value.skipped, `${over.stream}: ${reported.error.message}`] });
+    } else if (!reported.isCounted) {
+      const remark = `The leader of ${over.stream} did not answer, so it is unknown whether the search saw all its messages.`;
+      this.state.set({ ...value, remarks: [...value.remarks, remark] });
+    }
   }
 
   #progressed({ nextSeq, rows, ...counts }: Progress): void {

@@ -9,15 +9,14 @@ export function textFilterOf({ text }: Pick<SearchQuery, 'text'>): (frame: Frame
   // The bytes are read as Latin-1, so that a position is an offset. That spells only the ASCII parts of the text.
   const [longest = ''] = (text?.value.split(/[^ -~]+/) ?? []).toSorted((a, b) => b.length - a.length);
   if (longest === '') return () => true;
-  const wanted = longest.toLowerCase();
+  const wanted = new RegExp(RegExp.escape(longest), 'gi');
   let read: { bytes: Buffer; text: string; searchedFrom: number; foundAt: number } | null = null;
   return ({ bytes, start, end }) => {
-    if (read?.bytes !== bytes)
-      read = { bytes, text: bytes.toString('latin1').toLowerCase(), searchedFrom: Infinity, foundAt: 0 };
+    if (read?.bytes !== bytes) read = { bytes, text: bytes.toString('latin1'), searchedFrom: Infinity, foundAt: 0 };
     if (start < read.searchedFrom || start > read.foundAt) {
-      const at = read.text.indexOf(wanted, start);
+      wanted.lastIndex = start;
       read.searchedFrom = start;
-      read.foundAt = at < 0 ? Infinity : at;
+      read.foundAt = wanted.exec(read.text)?.index ?? Infinity;
     }
     return read.foundAt < end;
   };

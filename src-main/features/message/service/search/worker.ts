@@ -41,15 +41,16 @@ async function searchRanges(): Promise<SearchEvent> {
   };
   for (const range of task.ranges) {
     try {
-      if (!(await scanRange(servers, range, { mayMatch, judge, maxRows, notify, signal: stop.signal }))) break;
-      post({ at: 'next', error: null });
+      const ending = await scanRange(servers, range, { mayMatch, judge, maxRows, notify, signal: stop.signal });
+      if (ending === 'stopped') break;
+      post({ at: 'next', isCounted: ending === 'whole' });
     } catch (thrown) {
       // A stop also ends the wait for a leader.
       if (stop.signal.aborted) break;
       const known = translateClientError(thrown, { request: `the search of ${range.stream}`, stream: range.stream });
       const error = toErrorData(known, 'message.search');
       if (!task.isEverywhere) return { at: 'failed', error };
-      post({ at: 'next', error });
+      post({ at: 'skipped', error });
     }
   }
   return { at: 'ended' };

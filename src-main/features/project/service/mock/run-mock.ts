@@ -3,9 +3,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { Svcm } from '@nats-io/services';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { commandError } from '#basics/errors/command-errors.ts';
+import { TurnQueue } from '#basics/node/wait/turns.ts';
 import { headersOf } from '#features/message/service/publish/outgoing.ts';
 import { watchDenials, type Denials } from '#features/message/service/publish/watch-denials.ts';
-import { TurnQueue } from '#platform/rpc/turns.ts';
 import {
   chooseAnswer,
   filledVariables,

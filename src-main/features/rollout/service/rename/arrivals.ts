@@ -1,5 +1,3 @@
-import type { MsgHdrs } from '@nats-io/nats-core';
-
 const ID = /^(.+)-(\d+)$/;
 
 /**
@@ -9,8 +7,9 @@ const ID = /^(.+)-(\d+)$/;
 export class Arrivals {
   readonly #runs = new Map<string, Map<number, number>>();
 
-  add(headers: MsgHdrs | undefined): void {
-    const [, run, number] = ID.exec(headers?.get('Nats-Msg-Id') ?? '') ?? [];
+  /** @param id the message's header `Nats-Msg-Id` */
+  add(id = ''): void {
+    const [, run, number] = ID.exec(id) ?? [];
     if (run === undefined) return;
     const seen = this.#runs.get(run) ?? new Map<number, number>();
     this.#runs.set(run, seen);

@@ -6,6 +6,7 @@ import { JetlabError } from '#basics/errors/errors.ts';
 import { waitUntil } from '#basics/node/wait/index.ts';
 import { connectWithRetry, launchLoad, type LoadHandle, type LoadServer } from '#broker/cluster/load/index.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
+import { headerValue } from '#features/message/service/message-headers.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { RENAME_PHASES } from '../../model/rename/phases.ts';
 import type { Rehearsal } from '../../model/rename/rename.ts';
@@ -102,7 +103,9 @@ export class RehearsalRun {
     const stored = new Arrivals();
     for (const { stream } of copies) {
       const options = { account: () => this.#options.lab.run.account, stream, filter: '>', from: 'all' } as const;
-      await readWhole({ ...options, headersOnly: true }, ({ headers }) => stored.add(headers));
+      await readWhole({ ...options, headersOnly: true }, ({ headers }) =>
+        stored.add(headerValue(headers, 'Nats-Msg-Id')),
+      );
     }
     const runs = [
       { run: old, figures: oldEnd.figures },
@@ -177,7 +180,7 @@ export class RehearsalRun {
   async #subscribe(subject: string): Promise<[Arrivals, () => Promise<void>]> {
     const connection = await this.#connect('subscriber');
     const arrivals = new Arrivals();
-    connection.subscribe(subject, { callback: (_, { headers }) => arrivals.add(headers) });
+    connection.subscribe(subject, { callback: (_, { headers }) => arrivals.add(headers?.get('Nats-Msg-Id')) });
     await connection.flush();
     return [arrivals, () => connection.close()];
   }
@@ -188,7 +191,7 @@ export class RehearsalRun {
     await consumer.consume({
       max_messages: 1_000,
       callback: (message) => {
-        this.#read.add(message.headers);
+        this.#read.add(message.headers?.get('Nats-Msg-Id'));
         // Ack only some messages, because with `ack_policy: all` an ack also acknowledges all earlier messages.
         if (message.info.pending === 0 || message.info.deliverySequence % ACK_EVERY === 0) message.ack();
       },

@@ -1,4 +1,5 @@
 import { statSync } from 'node:fs';
+import { forEachInTurns } from '#basics/node/wait/turns.ts';
 import { PatternIndex } from '#basics/subject/pattern-index.ts';
 import type { DesignTraffic } from '#features/design/model/design.ts';
 import { toPattern } from '#features/design/model/tokens.ts';
@@ -6,7 +7,6 @@ import type { DesignFiles } from '#features/design/service/design-files.ts';
 import type { DesignReader } from '#features/design/service/design-reader.ts';
 import type { Target, TargetSession } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
-import { forEachInTurns } from '#platform/rpc/turns.ts';
 import { isInternal, Sampler } from './sampler.ts';
 
 const EVERY_MS = 1_000;

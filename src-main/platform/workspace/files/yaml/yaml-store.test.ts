@@ -1,8 +1,8 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
+import { nextTurn } from '#basics/node/wait/turns.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
-import { nextTurn } from '../../../rpc/turns.ts';
 import { readYamlFile } from './read-yaml-file.ts';
 import { YamlStore } from './yaml-store.ts';
 

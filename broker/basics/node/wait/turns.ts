@@ -2,6 +2,8 @@ import { setImmediate } from 'node:timers/promises';
 
 /** The longest time that the host works on one task before it yields to the event loop. */
 const MAX_MS = 10;
+/** The same for the links, which every message of the user's programs must pass meanwhile. */
+export const BRIEF_MS = 2;
 
 let lastTurn: Promise<void> = Promise.resolve();
 
@@ -14,16 +16,21 @@ export function nextTurn(): Promise<void> {
 }
 
 /**
- * Splits long work in the host over several turns of the event loop, so that other requests are served in between.
+ * Splits long work over several turns of the event loop, so that other requests are served in between.
  * Write this between the steps of the work:
  *
  *     if (turns.isDue) await turns.give();
  */
 export class Turns {
+  readonly #maxMs: number;
   #since = performance.now();
 
+  constructor(maxMs = MAX_MS) {
+    this.#maxMs = maxMs;
+  }
+
   get isDue(): boolean {
-    return performance.now() - this.#since > MAX_MS;
+    return performance.now() - this.#since > this.#maxMs;
   }
 
   async give(): Promise<void> {

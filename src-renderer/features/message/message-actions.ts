@@ -1,7 +1,6 @@
 import { shellWord } from '#basics/text/shell-word.ts';
 import { textQuery } from '#features/message/model/text-query.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
-import { openDialog } from '#renderer/state/dialogs.ts';
 import { streamPath } from '#renderer/state/paths.ts';
 import { navigate } from '#renderer/state/route.ts';
 import type { World } from '#renderer/state/world.ts';
@@ -35,9 +34,9 @@ const searchAll = defineAction<{ text: string }>({
   cli: ({ text }) => `jetlab messages --search ${shellWord(text)}`,
   reads: true,
   async run({ text }, { host }) {
-    const { SearchAllDialog } = await import('./search/SearchAllDialog.tsx');
+    const { openSearchAll } = await import('./search/SearchAllDialog.tsx');
     const { id } = await host.call('message.startSearch', { stream: null, query: textQuery(text) });
-    openDialog((close) => <SearchAllDialog id={id} text={text} onClose={close} />);
+    openSearchAll({ id, text });
   },
 });
 
