@@ -12,7 +12,6 @@ import { callsMemory } from './calls-memory.ts';
 import { callsPage } from './calls-page.ts';
 import { calls } from './calls.ts';
 import { checker } from './checker.ts';
-import { commands } from './commands.ts';
 import { connections } from './connections.ts';
 import { designMap, designPage } from './design-page.ts';
 import { design } from './design.ts';
@@ -33,6 +32,7 @@ import { objects } from './objects.ts';
 import { otherClusters } from './other-clusters.ts';
 import { play } from './play.ts';
 import { programs } from './programs.ts';
+import { questions } from './questions.ts';
 import { missesIn } from './ratio.ts';
 import { recording } from './recording.ts';
 import { replaceNode } from './replace-node.ts';
@@ -42,6 +42,7 @@ import { shapes } from './shapes.ts';
 import { shown } from './shown.ts';
 import { stalls } from './stalls.ts';
 import { startup } from './startup.ts';
+import { sweep } from './sweep/sweep.ts';
 import { throughput } from './throughput.ts';
 import { traces } from './traces.ts';
 import { transfer } from './transfer.ts';
@@ -58,7 +59,7 @@ const { values, positionals } = parseArgs({ options: { quick: { type: 'boolean' 
 const quick = values.quick === true;
 
 const measures: Record<string, () => Promise<object>> = {
-  commands: () => commands({ rounds: quick ? 1 : 30 }),
+  sweep: () => sweep({ rounds: quick ? 1 : 5 }),
   startup: () => startup({ rounds: quick ? 1 : 8 }),
   'everyday-start': () => everydayStart({ rounds: quick ? 1 : 8, megabytes: quick ? 10 : 100 }),
   desktop: () => desktop(quick ? { rounds: 1, seconds: 3 } : { rounds: 8, seconds: 20 }),
@@ -114,6 +115,12 @@ const measures: Record<string, () => Promise<object>> = {
     ),
   'bulk-reads': () => bulkReads(quick ? { rounds: 1, count: 20_000 } : { rounds: 3, count: 300_000 }),
   connections: () => connections(quick ? { rounds: 1, count: 100 } : { rounds: 5, count: 1_000 }),
+  questions: () =>
+    questions(
+      quick
+        ? { rounds: 1, seconds: 1, connections: 100, subscriptions: 1_000, consumers: 50, messages: 2_000 }
+        : { rounds: 3, seconds: 3, connections: 2_000, subscriptions: 50_000, consumers: 1_000, messages: 70_000 },
+    ),
   'live-tail': () => liveTail({ seconds: quick ? 6 : 60 }),
   history: () => history({ hours: quick ? 0.1 : 1 }),
   requests: () => requests({ files: 3_000, rounds: quick ? 2 : 10 }),
@@ -126,7 +133,7 @@ const measures: Record<string, () => Promise<object>> = {
   'calls-memory': () => callsMemory({ minutes: quick ? 0.2 : 60 }),
 };
 
-const QUICK = ['bulk-reads', 'connections'];
+const QUICK = ['bulk-reads', 'connections', 'questions'];
 const named = positionals.flatMap((name) => (name === 'quick' ? QUICK : name));
 const wanted = named.length === 0 ? Object.keys(measures) : named;
 const unknown = wanted.filter((name) => !Object.hasOwn(measures, name));

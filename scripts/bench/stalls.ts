@@ -1,12 +1,9 @@
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
-import { jetstream, jetstreamManager } from '@nats-io/jetstream';
-import { Kvm } from '@nats-io/kv';
-import { Objm } from '@nats-io/obj';
-import { connect } from '@nats-io/transport-node';
 import type { Page } from '@playwright/test';
 import { tempFolder } from '#core/testing/temp-folder.ts';
+import { fillLab } from './fill-lab.ts';
 import { openBrowser } from './open-browser.ts';
 import { spread } from './statistics.ts';
 import { WebLab } from './web-lab.ts';
@@ -42,7 +39,7 @@ export async function stalls(options: { rounds: number; streams: number; message
   await using browser = await openBrowser();
   {
     await using lab = await WebLab.start(folder.path);
-    await fill(lab, options);
+    await fillLab(lab.clientUrls, { ...options, objects: 50 });
   }
   const tours: Map<string, number>[] = [];
   for (let round = 0; round < options.rounds; round++) {
@@ -126,27 +123,4 @@ function linksOf(page: Page): Promise<string[]> {
 
 function parentOf(path: string): string {
   return path.slice(0, path.lastIndexOf('/'));
-}
-
-/**
- * Fills the lab with streams of two consumers each, and with objects. `messages` is both the number of messages in the
- * first stream and the number of keys in a bucket.
- */
-async function fill(lab: WebLab, { streams, messages }: { streams: number; messages: number }): Promise<void> {
-  const client = await connect({ servers: lab.clientUrls });
-  const manager = await jetstreamManager(client);
-  for (let i = 1; i <= streams; i++) {
-    await manager.streams.add({ name: `S${i}`, subjects: [`s${i}.>`], num_replicas: i <= 5 ? 3 : 1 });
-    for (const name of ['c1', 'c2'])
-      await manager.consumers.add(`S${i}`, { durable_name: name, ack_policy: 'explicit' });
-  }
-  const bucket = await new Kvm(client).create('settings');
-  for (let sent = 0; sent < messages; sent += 500) {
-    const numbers = Array.from({ length: 500 }, (_, i) => sent + i);
-    await Promise.all(numbers.map((n) => jetstream(client).publish(`s1.${n % 100}`, `{"n":${n}}`)));
-    await Promise.all(numbers.map((n) => bucket.put(`key.${n}`, String(n))));
-  }
-  const store = await new Objm(client).create('files');
-  for (let i = 0; i < 50; i++) await store.putBlob({ name: `file-${i}` }, new Uint8Array(10_000));
-  await client.close();
 }
