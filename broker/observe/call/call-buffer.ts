@@ -7,7 +7,7 @@ import { hasCredentials, maskHeaders, maskStoredHeaders } from './secrets.ts';
 /** Pages begin small, because most programs are quiet. */
 const [FIRST_PAGE, LARGEST_PAGE] = [1_024, 64 * 1_024];
 /** The heap that a `CallRecord` takes with its times, its subject's header and its places in the lists. */
-const RECORD_BYTES = 260;
+const RECORD_BYTES = 268;
 /** A call with more frames, such as a consume, keeps only these. */
 const MAX_FRAMES = 20;
 

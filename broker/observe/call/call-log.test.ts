@@ -164,6 +164,28 @@ test('a flood pushes out its own oldest messages, not its start or the errors of
   ]);
 });
 
+test('lists with more filters than it remembers, also at once, each have their own calls', async () => {
+  const step = fc.record({ subjects: fc.array(fc.nat(11)), filters: fc.array(fc.nat(11)) });
+  await fc.assert(
+    fc.asyncProperty(fc.array(step), async (steps) => {
+      const fed = new FedPrograms();
+      const program = fed.connect('shop');
+      const published: number[] = [];
+      for (const { subjects, filters } of steps) {
+        program.up(subjects.map((n) => message('PUB', `s.${n}`)).join(''));
+        published.push(...subjects);
+
+        const lists = await Promise.all(filters.map((n) => fed.calls({ subject: `s.${n}` })));
+
+        expect(lists.map((calls) => calls.map(({ subject }) => subject))).toEqual(
+          filters.map((n) => published.filter((own) => own === n).map(() => `s.${n}`)),
+        );
+      }
+    }),
+    { numRuns: 30 },
+  );
+});
+
 test('steps back for a connection that is too fast, counts what it skips, and goes on afterwards', async () => {
   vi.useFakeTimers({ toFake: ['performance', 'Date'] });
   const lab = new FedPrograms();

@@ -114,6 +114,8 @@ export class CallRecord {
   endedAt: number | null = null;
   /** The log's version at the last change. */
   changed = 0;
+  /** A bit for each filter of `Views` that it matches. */
+  views = 0;
   isFolded = false;
   size = 0;
   stream: string | null = null;

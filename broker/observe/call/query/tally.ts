@@ -19,6 +19,10 @@ const NEAR_MS = 250;
 /** A program that was without a connection for longer has been started again. */
 const RESTART_MS = 1_000;
 
+const FAILURES = ['no-responders', 'not-received', 'api-refused'] as const;
+/** A token of this length is an id, even without a digit. */
+const ID_LENGTH = 16;
+
 /** What a program has done since it was last started. */
 interface Run {
   received: number;
@@ -38,8 +42,8 @@ type Group = Pick<Found, 'kind' | 'program' | 'target'> & { calls: CallRecord[] 
 /** Sorts the calls into groups, in one pass from the oldest to the newest. */
 export class Tally {
   readonly #groups = new Map<string, Group>();
-  /** The programs with a failure that a later success would end. */
-  readonly #failing = new Set<string>();
+  /** For each program, the targets with a failure that a later success would end. */
+  readonly #failing = new Map<string, Set<string>>();
   readonly #runs = new Map<string, Run>();
   /** The number of messages of each connection. */
   readonly #ofConnection = new Map<number, number>();
@@ -86,7 +90,7 @@ export class Tally {
     } else if (outcome === 'duplicate') {
       if (!this.#unacked.has(idOf(call))) this.#add('duplicates', client.label, call.stream ?? '', call);
     } else if (this.#failing.has(client.label) && (call.endedAt !== null || outcome === 'received')) {
-      for (const kind of ['no-responders', 'not-received'] as const) this.#succeed(kind, patternOf(subject), call);
+      this.#succeed(patternOf(subject), call);
     }
   }
 
@@ -95,7 +99,7 @@ export class Tally {
     const target = () => `${describeCall(call).operation} ${targetOf(call)[0]}`.trim();
     if (outcome === 'refused' || outcome === 'denied') this.#fail('api-refused', target(), call);
     else if (this.#failing.has(client.label) && (outcome === 'answered' || call.count > 0))
-      this.#succeed('api-refused', target(), call);
+      this.#succeed(target(), call);
     if (outcome !== 'answered' || consumer?.config?.isOrdered !== false) return;
     if (operation === 'consumer info') this.#addForMessage('info-per-message', consumerOf(call), call);
     if (operation === 'create consumer') this.#addForMessage('consumer-per-message', consumer.stream, call);
@@ -160,14 +164,18 @@ export class Tally {
     this.#ofConnection.set(client.number, (this.#ofConnection.get(client.number) ?? 0) + 1);
   }
 
-  #fail(kind: CallMistakeKind, target: string, call: CallRecord): void {
-    this.#failing.add(call.client.label);
-    this.#add(kind, call.client.label, target, call);
+  #fail(kind: (typeof FAILURES)[number], target: string, call: CallRecord): void {
+    const { label } = call.client;
+    this.#failing.set(label, (this.#failing.get(label) ?? new Set<string>()).add(target));
+    this.#add(kind, label, target, call);
   }
 
   /** A failure that the same call has got over, as during an election or before a service started, is no mistake. */
-  #succeed(kind: CallMistakeKind, target: string, call: CallRecord): void {
-    this.#groups.delete(`${kind} ${target} ${call.client.label}`);
+  #succeed(target: string, { client: { label } }: CallRecord): void {
+    const targets = this.#failing.get(label);
+    if (!targets?.delete(target)) return;
+    if (targets.size === 0) this.#failing.delete(label);
+    for (const kind of FAILURES) this.#groups.delete(`${kind} ${target} ${label}`);
   }
 
   #add(kind: CallMistakeKind, program: string, target: string, call: CallRecord): void {
@@ -187,7 +195,11 @@ function isChurn(creations: readonly CallRecord[]): boolean {
 
 /** A subject without its ids. A version is no id: a call on `v2` that works says nothing of `v1`. */
 function patternOf(subject: string): string {
-  return subject.replace(/(?<=^|\.)(?!v\d+(?:\.|$))(?:[^.\d]*\d[^.]*|[^.]{16,})/gi, '*');
+  const isId = (token: string) => token.length >= ID_LENGTH || (/\d/.test(token) && !/^v\d+$/i.test(token));
+  return subject
+    .split('.')
+    .map((token) => (isId(token) ? '*' : token))
+    .join('.');
 }
 
 /** Whether a publish asked for an ack, and did not get it in time. */

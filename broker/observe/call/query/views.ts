@@ -10,21 +10,22 @@ import { describeCall, levelOf } from './describe-call.ts';
 import { visitInTurns } from './in-turns.ts';
 
 const MAX_VIEWS = 8;
-/** A view holds calls that the log has dropped since, so it does not stay long. */
-const KEPT_MS = 5_000;
 
 interface View {
-  matches: CallRecord[];
+  /** Its bit in `CallRecord.views`. */
+  bit: number;
+  /** The version of the log up to which the bits are right. */
   version: number;
-  expiry: NodeJS.Timeout;
 }
 
-/** The calls that match a filter. A list asks several times a second, so only calls that have changed are tested again. */
+/**
+ * The calls that match a filter. A list asks several times a second, so only calls that have changed are tested again.
+ * Each call remembers its results, because a kept list of matches would soon be garbage of the old generation.
+ */
 export class Views {
   readonly #log: CallLog;
+  /** By filter. The one that was used last is the last. */
   readonly #views = new Map<string, View>();
-  /** Counts the changes of names. A result that was begun before one is not kept. */
-  #names = 0;
 
   constructor(log: CallLog) {
     this.#log = log;
@@ -33,34 +34,42 @@ export class Views {
   /** The calls that match, oldest first. */
   async matching(filter: CallFilter): Promise<CallRecord[]> {
     const key = JSON.stringify(filter);
-    const { matches: before = [], version: tested = 0 } = this.#views.get(key) ?? {};
+    const view = this.#viewOf(key);
     const { version, calls } = this.#log;
-    const names = this.#names;
-    const matches = tested === version ? before : [];
+    const { bit, version: tested } = view;
     const isMatch = matcherOf(filter);
-    let at = 0;
-    if (tested !== version) {
-      await visitInTurns(calls, (call) => {
-        while ((before[at]?.id ?? Infinity) < call.id) at++;
-        if (call.changed > tested ? isMatch(call) : before[at] === call) matches.push(call);
-      });
-    }
-    if (names !== this.#names) return matches;
-    this.#drop(key);
-    if (this.#views.size >= MAX_VIEWS) this.#drop(this.#views.keys().next().value ?? '');
-    this.#views.set(key, { matches, version, expiry: setTimeout(() => this.#drop(key), KEPT_MS).unref() });
+    const matches: CallRecord[] = [];
+    await visitInTurns(calls, (call) => {
+      // Between two turns, another filter can have taken the bit.
+      const hasBit = view.bit === bit;
+      if (hasBit && call.changed > tested) call.views = isMatch(call) ? call.views | bit : call.views & ~bit;
+      if (hasBit ? (call.views & bit) !== 0 : isMatch(call)) matches.push(call);
+    });
+    view.version = version;
     return matches;
   }
 
   /** Forgets all results, because a program has a new name. */
   clear(): void {
-    this.#names++;
-    for (const key of this.#views.keys()) this.#drop(key);
+    for (const view of this.#views.values()) view.bit = 0;
+    this.#views.clear();
   }
 
-  #drop(key: string): void {
-    clearTimeout(this.#views.get(key)?.expiry);
+  #viewOf(key: string): View {
+    const view = this.#views.get(key) ?? { bit: this.#freeBit(), version: 0 };
     this.#views.delete(key);
+    this.#views.set(key, view);
+    return view;
+  }
+
+  #freeBit(): number {
+    const [oldest] = this.#views;
+    if (oldest === undefined || this.#views.size < MAX_VIEWS) return 1 << this.#views.size;
+    const [key, view] = oldest;
+    const { bit } = view;
+    view.bit = 0;
+    this.#views.delete(key);
+    return bit;
   }
 }
 
