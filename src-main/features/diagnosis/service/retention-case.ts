@@ -162,9 +162,7 @@ export async function uncheckedRetention(
 /** The header that makes a message a delete marker. Only the clients of a bucket give `KV-Operation` that meaning. */
 function markerHeader(stream: string, headers: StoredMessage['headers']): string | undefined {
   const names = ['Nats-Marker-Reason', ...(stream.startsWith('KV_') ? ['KV-Operation'] : [])];
-  return headers
-    .find(([name, value]) => names.includes(name) && operationOf([[name, value]]) !== 'put')
-    ?.join(': ');
+  return headers.find(([name, value]) => names.includes(name) && operationOf([[name, value]]) !== 'put')?.join(': ');
 }
 
 function unlessDenied(error: unknown): undefined {
