@@ -109,6 +109,7 @@ test.each([null, 's.2'])('a search checks every message once, with the filter %s
   harmAtRandom(3);
 
   await scanRange(account, range, {
+    mayMatch: () => true,
     judge: () => 'match',
     maxRows: COUNT,
     notify,
