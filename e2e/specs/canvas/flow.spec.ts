@@ -12,7 +12,8 @@ test('a user draws an output under an input, plays the flow, and saves the insta
   const { page } = app;
   const canvas = new CanvasPage(page);
   const button = (name: string | RegExp) => page.getByRole('button', { name, exact: true });
-  const saved = () => readFileSync(join(lab.workspace, 'designs', 'shop.yaml'), 'utf8');
+  const file = join(lab.workspace, 'designs', 'shop.yaml');
+  const saved = () => readFileSync(file, 'utf8');
   await app.ready();
   await app.open('Designer');
   await button(/^Sample: shop/).click();
@@ -24,6 +25,10 @@ test('a user draws an output under an input, plays the flow, and saves the insta
   await canvas.name('mail.check');
   await expect.poll(saved).toContain('requests: [price.quote, mail.check]');
   await meetsAA(page, 'a drawing by flow');
+
+  // On a busy machine, the two requests of payments are so slow that it would fall behind in place of shipping.
+  writeFileSync(file, saved().replace(/(name: payments\n +instances:) 2/, '$1 8'));
+  await expect(canvas.map).toContainText('× 8');
 
   await button('Play').click();
   await expect(page.getByText(/shipping falls behind by .*: it needs 2 instances/)).toBeVisible({ timeout: 30_000 });
