@@ -26,3 +26,17 @@ test('a handler that ends while the log is read does not lower the share of its 
     expect(outputs, `after ${steps} steps`).toMatchObject([{ target: 'mail.send', cause: { perInput: 1 } }]);
   }
 });
+
+test.each([
+  [3, ['news.1.*', 'news.2.*', 'news.3.*', 'user.1.>', 'user.2.>', 'user.3.>', 'mail.send']],
+  [3_000, ['news.*.*', 'user.*.>', 'mail.send']],
+])('a subscription for each of %i ids gives the inputs %j', async (count, inputs) => {
+  const lab = new FedPrograms();
+  const ids = Array.from({ length: count }, (_, n) => n + 1);
+  const subjects = [...ids.map((id) => `news.${id}.*`), ...ids.map((id) => `user.${id}.>`), 'mail.send'];
+  lab.connect('gateway').up(subjects.map((subject, sid) => `SUB ${subject} ${sid}\r\n`).join(''));
+
+  const flows = await lab.programs.calls.flows(QUERY);
+
+  expect(flows?.programs.flatMap((program) => program.inputs.map(({ input }) => input))).toEqual(inputs);
+});

@@ -13,7 +13,7 @@ import { Ties } from '../trace/ties.ts';
 import { describeConsumers, describeInput, type InputCalls } from './inputs.ts';
 import type { FlowQuery, ProgramFlows, SeenInput, SeenProgram } from './model/flows.ts';
 import { describeOutput } from './outputs.ts';
-import { Patterns } from './patterns.ts';
+import { MAX_NAMES, Patterns } from './patterns.ts';
 import { mostAtOnce, serviceNamesOf } from './service-names.ts';
 import { slowestWay } from './slowest-way.ts';
 
@@ -88,7 +88,7 @@ export async function readFlows(log: CallLog, query: FlowQuery): Promise<Program
       isConnected: clients.some(({ closedAt }) => closedAt === null),
       errors: clients.reduce((sum, client) => sum + (sorted.errors.get(client) ?? 0), 0),
       consumers: describeConsumers(reads.get(name) ?? [], ties),
-      inputs: [...got, ...silentInputs(own, got)],
+      inputs: [...got, ...(await silentInputs(own, got))],
       outputs: outputs.flatMap(({ service, output }) => (service === name ? output : [])),
       gets: [...new Set(own.flatMap((call) => (call.operation.startsWith('get') ? (bucketOf(call) ?? []) : [])))],
     });
@@ -160,17 +160,19 @@ function isReserved(subject: string): boolean {
 }
 
 /** The subscriptions and watches on which nothing has come. */
-function silentInputs(calls: readonly CallRecord[], got: readonly SeenInput[]): SeenInput[] {
+async function silentInputs(calls: readonly CallRecord[], got: readonly SeenInput[]): Promise<SeenInput[]> {
   const silent = new Map<string, SeenInput>();
-  for (const call of calls) {
+  const patternOf = await joinSubscriptions(calls.filter(({ operation }) => operation === 'subscribe'));
+  await visitInTurns(calls, (call) => {
     const { operation, subject, outcome, rare, client } = call;
     const bucket = operation.startsWith('watch') ? bucketOf(call) : null;
     // A subscription that a program has ended without a message was an inbox, or a try.
     const isKept =
       outcome === 'subscribed' || (outcome === 'unsubscribed' && client.closedAt !== null && call.count === 0);
-    const input =
+    const own =
       bucket ?? (operation === 'subscribe' && isKept && !isReserved(subject) && subject !== '>' ? subject : null);
-    if (input === null || got.some((other) => subjectsCollide(other.input, input))) continue;
+    if (own === null || got.some((other) => subjectsCollide(other.input, own))) return;
+    const input = bucket ?? patternOf(own);
     const none = { count: 0, failed: 0, perSecond: 0, inProgramMs: null, aloneMs: null, atOnce: 0 };
     silent.set(input, {
       input,
@@ -179,8 +181,17 @@ function silentInputs(calls: readonly CallRecord[], got: readonly SeenInput[]): 
       overCore: bucket === null ? { queue: rare?.name ?? null } : null,
       ...none,
     });
-  }
+  });
   return [...silent.values()];
+}
+
+/** A program with very many subscriptions has one for each id, such as a user. Returns the pattern of each subject. */
+async function joinSubscriptions(calls: readonly CallRecord[]): Promise<(subject: string) => string> {
+  if (calls.length <= MAX_NAMES) return (subject) => subject;
+  const patterns = new Patterns([]);
+  const headOf = (subject: string) => (subject.endsWith('.>') ? subject.slice(0, -2) : subject);
+  await visitInTurns(calls, ({ subject }) => patterns.add(headOf(subject), ''));
+  return (subject) => patterns.of(headOf(subject)) + subject.slice(headOf(subject).length);
 }
 
 function uncheckedIn(log: CallLog, { clients, strangers }: Sorted, since: number): string[] {

@@ -7,7 +7,7 @@ import { writeMillis, writeShare } from '#features/design/model/flow/quantities.
 import { withSubjects } from '#features/design/model/wiring/make-offer.ts';
 import type { Running } from './running.ts';
 import { SeenUses } from './seen-uses.ts';
-import { takeUse } from './take-use.ts';
+import { takeReads, takeUse } from './take-use.ts';
 
 /** A shorter time in a program is that of its client and its link. */
 const MIN_WORK_MS = 1;
@@ -23,7 +23,11 @@ export function designOfPrograms(running: Running, name: string): Design {
 /** Adds the programs to a design that was made from the servers, with the times and shares that they have shown. */
 export function withPrograms(found: Design, running: Running): Design {
   const seen = new SeenUses(found, running);
-  const taken = seen.all.reduce((design, use) => takeUse(design, use, seen), found);
+  let taken = found;
+  for (const uses of Map.groupBy(seen.all, ({ program }) => program).values()) {
+    const { reads = [], others = [] } = Object.groupBy(uses, ({ verb }) => (verb === 'reads' ? verb : 'others'));
+    taken = others.reduce((design, use) => takeUse(design, use, seen), takeReads(taken, reads, seen));
+  }
   const design = running.programs.reduce((next, program) => {
     const isNamed = seen.all.some(({ service }) => service === program.name);
     const before = next.services?.find(({ name }) => name === program.name) ?? { name: program.name };

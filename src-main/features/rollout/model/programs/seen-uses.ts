@@ -43,22 +43,24 @@ export class SeenUses {
         isTemporary: false,
         ...more,
       });
+      // A temporary consumer is the designed one that the program does not read by its name.
+      const temporaryNameIn = (stream: string): string => {
+        const planned = design.consumers.find(
+          (consumer) =>
+            consumer.stream === stream &&
+            readers.get(consumerPath(consumer)) === service &&
+            consumers.every((seen) => seen.stream !== stream || seen.name !== consumerName(consumer)),
+        );
+        return planned ? consumerName(planned) : `${consumerNameFor(service)}-temporary`;
+      };
       const reads = consumers.map(({ stream, name }) => {
-        const own = design.consumers.filter(
-          (consumer) => consumer.stream === stream && readers.get(consumerPath(consumer)) === service,
-        );
-        // A temporary consumer is the designed one that the program does not read by its name.
-        const planned = own.find((consumer) =>
-          consumers.every((seen) => seen.stream !== stream || seen.name !== consumerName(consumer)),
-        );
         const delivered = inputs.filter((input) =>
           input.consumers.some((other) => other.stream === stream && other.name === name),
         );
-        return use(
-          'reads',
-          `${stream}/${name ?? (planned ? consumerName(planned) : `${consumerNameFor(service)}-temporary`)}`,
-          { inputs: delivered, isTemporary: name === null },
-        );
+        return use('reads', `${stream}/${name ?? temporaryNameIn(stream)}`, {
+          inputs: delivered,
+          isTemporary: name === null,
+        });
       });
       const gets = inputs.flatMap((input) => {
         if (input.isBucket) return use('watches', input.input, { inputs: [input] });

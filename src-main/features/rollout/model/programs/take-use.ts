@@ -27,18 +27,10 @@ export function obstacleTo(design: Design, { service, verb, target }: SeenUse): 
 /** Adds a use to a design, with the subject, stream, bucket or consumer that it needs. */
 export function takeUse(before: Design, use: SeenUse, seen: SeenUses): Design {
   const { service, verb, target, input, inputs, output } = use;
-  if (obstacleTo(before, use) !== null) return before;
+  if (verb === 'reads') return takeReads(before, [use], seen);
   const readers = readersOf(before);
   // A new service must not get consumers because of its name.
-  const settled = (design: Design, pinned: string[] = []): Design => withReaders(design, readers, pinned);
-  if (verb === 'reads') {
-    readers.set(target, service);
-    const design = inputs.reduce(
-      (next, own) => withSubject(next, seen.nameOf(own.input), seen),
-      withStream(before, target.split('/', 1)[0] ?? '', seen),
-    );
-    return settled(withRead(design, use, seen), [service]);
-  }
+  const settled = (design: Design): Design => withReaders(design, readers, []);
   const design =
     verb === 'puts' || verb === 'watches' ? withStream(before, target, seen) : withSubject(before, target, seen);
   if (verb === 'subscribes') {
@@ -75,6 +67,23 @@ export function takeUse(before: Design, use: SeenUse, seen: SeenUses): Design {
       ...(mean !== null && { rate: Number(((publishers.length === 0 ? 0 : rate) + mean).toPrecision(2)) }),
     })),
   );
+}
+
+/** Adds uses of consumers. It settles their readers once, because that takes a pass over all consumers. */
+export function takeReads(before: Design, uses: readonly SeenUse[], seen: SeenUses): Design {
+  const readers = readersOf(before);
+  const services = new Set<string>();
+  let design = before;
+  for (const use of uses) {
+    const { service, target, inputs } = use;
+    if ((readers.get(target) ?? service) !== service) continue;
+    readers.set(target, service);
+    services.add(service);
+    design = withStream(design, target.split('/', 1)[0] ?? '', seen);
+    for (const { input } of inputs) design = withSubject(design, seen.nameOf(input), seen);
+    design = withRead(design, use, seen);
+  }
+  return services.size === 0 ? before : withReaders(design, readers, services);
 }
 
 function withRead(design: Design, { service, target, input, inputs, isTemporary }: SeenUse, seen: SeenUses): Design {
