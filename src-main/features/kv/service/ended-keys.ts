@@ -80,8 +80,9 @@ export class EndedKeys {
       this.#first = state.first_seq;
       known -= this.#forgetBefore(state.first_seq) + (await this.#endExpired());
       const unknown = (state.subjects ?? 0) - known;
-      if (unknown < (this.#isWholeBucket ? 0 : this.#unknown)) await this.#endPurged(state.last_seq);
-      this.#unknown = unknown;
+      const mayBePurged = unknown < (this.#isWholeBucket ? 0 : this.#unknown);
+      // The purged keys had lowered the count. Left so, it would hide a purge before the next poll.
+      this.#unknown = unknown + (mayBePurged ? await this.#endPurged(state.last_seq) : 0);
     } catch {
       // Ignore the error, because the key feed's own consumer reports problems with the stream.
     } finally {
@@ -114,16 +115,23 @@ export class EndedKeys {
     return count;
   }
 
-  /** @param last the stream's last sequence before the request. A newer key can be missing from the answer */
-  async #endPurged(last: number): Promise<void> {
-    if (this.#known === null) return;
+  /**
+   * Returns the number of known subjects that are gone.
+   *
+   * @param last the stream's last sequence before the request. A newer key can be missing from the answer
+   */
+  async #endPurged(last: number): Promise<number> {
+    if (this.#known === null) return 0;
     const { counts, whole } = await subjectCounts(this.#account(), this.#stream, this.#filter);
-    if (!whole) return;
+    if (!whole) return 0;
+    let count = 0;
     for (const [subject, revision] of this.#known ?? []) {
       if (counts.has(subject) || Math.abs(revision) > last) continue;
       this.#known?.delete(subject);
       this.#expiring.delete(subject);
       if (revision > 0) this.#notify.ended(subject, revision, 'gone');
+      count += 1;
     }
+    return count;
   }
 }
