@@ -68,6 +68,32 @@ test('a handler that acks first is not known to work on a second delivery that w
   );
 });
 
+test.each([
+  ['its first result came before the next delivery', { until: 1_010, isDropped: false }, [1_020, 1_200]],
+  ['its ack was lost with the connection', { until: 1_005, isDropped: true }, [1_200]],
+])('a handler that acks first can still work on a delivery although %s', (_, first, resultsAt) => {
+  const usual = each(5, (n) => got(100 * n, 100 * n + 10, { id: UUIDS[n] }));
+  const twice = [
+    got(1_000, null, { id: UUIDS[5] }, { ...first, message: 'S 6' }),
+    got(1_100, 1_500, { id: UUIDS[5] }, { message: 'S 6' }),
+  ];
+  const results = [
+    ...each(5, (n) => sent(100 * n + 20, { order: UUIDS[n] })),
+    ...resultsAt.map((at) => sent(at, { order: UUIDS[5] })),
+  ];
+
+  const cause = new Causes([...usual, ...twice], results).of(results.at(-1)!);
+
+  expect(cause).toMatchObject({ certainty: 'message', inputs: [{ message: 'S 6' }] });
+});
+
+test('a handler that acks last is known to work on the delivery that follows a lost ack', () => {
+  const deliveries = [0, 1_000].map((at) => got(at, at + 20, { id: UUIDS[0] }, { message: 'S 1' }));
+  const results = [10, 1_010].map((at) => sent(at, { order: UUIDS[0] }));
+
+  expect(knownCauses(deliveries, results)).toEqual([0, 1]);
+});
+
 test('a copied number ties its result although most other orders have come twice', () => {
   const numbers = [...each(10, (n) => n + 1), ...each(36, (n) => 11 + (n % 18))];
   const orders = numbers.map((order, n) => got(n, 200 + 10 * n, { order }));

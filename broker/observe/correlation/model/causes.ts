@@ -99,7 +99,11 @@ export class Causes<I extends Input, O extends Output> {
     const alone = (certainty: Cause<I>['certainty']) => ({ inputs: [input], by, certainty });
     if (proofs.length === 0) return alone('guess');
     if (!isPlausible || this.#mayActOnItsOwn(first, output, stats)) return alone('likely');
-    if (rivals.length === 0) return alone(all.some((other) => this.#owesResult(other, input)) ? 'message' : 'known');
+    if (rivals.length === 0) {
+      // Where a handler acks first, nothing on the wire shows when it is done with a delivery.
+      const hasOtherDelivery = all.some((other) => other.input !== input && other.input.message === input.message);
+      return alone(hasOtherDelivery && stats.acksFirst ? 'message' : 'known');
+    }
     if (rivals.every((rival) => rival.input.message === input.message)) return alone('message');
     const batch = this.#batchOf(left, output);
     return batch.length === 0 ? alone('likely') : { inputs: batch, by, certainty: 'known' };
@@ -194,13 +198,6 @@ export class Causes<I extends Input, O extends Output> {
       const kept = left.length < 2 ? left : left.filter((candidate) => !isRuledOut(candidate, left));
       return kept.length > 0 ? kept : left;
     }, all);
-  }
-
-  /** Whether an earlier delivery was acked without a result until the next had come. A handler can ack first. */
-  #owesResult({ input, matches }: Candidate<I>, next: I): boolean {
-    if (input.message !== next.message || input.at >= next.at || input.until === null || input.isDropped) return false;
-    const until = Math.max(input.until, next.at);
-    return matches.every(({ mark }) => this.#work.outputsWith(mark, input.at, until).length === 0);
   }
 
   /** Whether something that the wire does not show can be the cause: a timer, a call by HTTP, a look into a cache. */

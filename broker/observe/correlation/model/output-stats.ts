@@ -55,6 +55,23 @@ export class OutputStats<I extends Input, O extends Output> {
     );
   }
 
+  /**
+   * Whether the program has been seen to ack a message before it sent such an output for it. Only first deliveries show
+   * that: while a later one waits in the client's buffer, the results of earlier ones are sent.
+   */
+  get acksFirst(): boolean {
+    return this.#once('acksFirst', () =>
+      this.#tied.some(({ output, inputs: [first] }) => {
+        if (first === undefined || first.isDropped || first.until === null || first.until > output.at) return false;
+        const { at, until } = first;
+        return this.#work
+          .matchesOf(output)
+          .filter(({ isUnique, inputs }) => isUnique && inputs.includes(first))
+          .every(({ mark }) => this.#work.outputsWith(mark, at, until).every(({ kind }) => kind !== output.kind));
+      }),
+    );
+  }
+
   /** Whether these outputs are sent while exactly one input is open, at least as often as not. */
   get followsInputs(): boolean {
     return this.#once('followsInputs', () => {
