@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../../fixtures.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 /** Reloads the page as F5 does. Returns whether the browser asked for confirmation first. */
 async function reloadAsks(page: Page, choice: 'accept' | 'dismiss'): Promise<boolean> {
@@ -52,7 +53,7 @@ test('a reload keeps unsaved requests, stores no secret, and asks before it lose
     await page.keyboard.press('ControlOrMeta+Shift+e');
     const drawer = page.getByRole('complementary', { name: 'Publish' });
     await drawer.getByRole('combobox', { name: 'Subject' }).fill('greetings');
-    await drawer.getByRole('textbox', { name: 'Payload', exact: true }).fill('hello');
+    await replaceText(drawer.getByRole('textbox', { name: 'Payload', exact: true }), 'hello');
     expect(await reloadAsks(page, 'dismiss')).toBe(true);
     expect(await stored()).not.toContain('hello');
     await drawer.getByRole('button', { name: 'Saved' }).click();

@@ -6,6 +6,7 @@ import { Boxes } from '../../desktop/boxes.ts';
 import { commandOf, type DesktopApp } from '../../desktop/desktop-app.ts';
 import { countWindows, expect, isAlive, NO_SERVER, serverPids, test } from '../../desktop/fixtures.ts';
 import { App } from '../../pages/app.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 const SHOWN = 'Jetlab shows its page in the window';
 
@@ -159,7 +160,7 @@ test('jetlab down ends the app while its window has unsaved work', async ({ star
   const app = new App(await desktop.window());
   await app.ready();
   await app.page.keyboard.press('Control+Shift+e');
-  await app.page.getByRole('textbox', { name: 'Payload', exact: true }).fill('hello');
+  await replaceText(app.page.getByRole('textbox', { name: 'Payload', exact: true }), 'hello');
 
   await lab.jetlab('down');
 

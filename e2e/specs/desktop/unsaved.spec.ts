@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { Boxes } from '../../desktop/boxes.ts';
 import { closeWindow, expect, test } from '../../desktop/fixtures.ts';
 import { App } from '../../pages/app.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 /**
  * Waits until the main process has received the page's reports of unsaved work. It opens the Settings screen and waits
@@ -44,7 +45,7 @@ test('the app asks before a reload, a close or a quit loses a text, and does wha
 
   await test.step('a reload asks about a text that it would lose', async () => {
     await page.keyboard.press('ControlOrMeta+Shift+e');
-    await page.getByRole('textbox', { name: 'Payload', exact: true }).fill('hello');
+    await replaceText(page.getByRole('textbox', { name: 'Payload', exact: true }), 'hello');
     await reportsArrived(app);
     await user.press('ctrl+r');
     const [asked] = await Promise.all([boxes.answer('Discard and continue'), page.waitForEvent('load')]);

@@ -1,6 +1,7 @@
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from '../../fixtures.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 test('a user types a JSON payload, sends it with Ctrl Enter, and finds the draft again @everyday', async ({ app }) => {
   await app.ready();
@@ -49,7 +50,7 @@ test('a user types a JSON payload, sends it with Ctrl Enter, and finds the draft
   await expect(drawer.locator('datalist option[value="orders.eu.created"]')).toBeAttached();
 
   await subject.fill('orders.eu.paid');
-  await payload.fill('{"n":{{n}}}');
+  await replaceText(payload, '{"n":{{n}}}');
   await expect(drawer.getByText('Valid JSON')).toBeVisible();
   await drawer.getByLabel('Number of messages; leave empty to publish until you stop').fill('3');
   await payload.press('ControlOrMeta+Enter');

@@ -5,6 +5,7 @@ import { promisify } from 'node:util';
 import { Svcm } from '@nats-io/services';
 import { connect, headers } from '@nats-io/transport-node';
 import { expect, test } from '../../fixtures.ts';
+import { replaceText } from '../../pages/replace-text.ts';
 
 const CLI = join(import.meta.dirname, '../../../out/main/cli.js');
 const PROTO = 'syntax = "proto3"; message Scan { fixed64 id = 1; Kind kind = 2; } enum Kind { IN = 0; OUT = 1; }';
@@ -43,7 +44,7 @@ test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ a
   await expect(dialog).toContainText('got 0988776655443322111001');
 
   await dialog.getByRole('radio', { name: 'Text' }).first().click();
-  await dialog.getByRole('textbox', { name: 'Payload' }).fill('{"id":7}');
+  await replaceText(dialog.getByRole('textbox', { name: 'Payload' }), '{"id":7}');
   await dialog.getByRole('button', { name: 'Call', exact: true }).click();
   await expect(dialog).toContainText('got 090700000000000000');
   await expect(dialog).toContainText('The body fits Scan');
@@ -61,7 +62,7 @@ test('a user calls a Protobuf endpoint from its form, and from JSON', async ({ a
   await expect(dialog).toContainText('Trace: 007');
 
   await dialog.getByRole('radio', { name: 'Hex' }).click();
-  await dialog.getByRole('textbox', { name: 'Payload' }).fill('ff0');
+  await replaceText(dialog.getByRole('textbox', { name: 'Payload' }), 'ff0');
   await expect(dialog.getByRole('button', { name: 'Call', exact: true })).toBeDisabled();
   await expect(dialog.getByRole('button', { name: 'Make a request of it' })).toBeDisabled();
 

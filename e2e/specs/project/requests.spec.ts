@@ -286,7 +286,7 @@ test('a user switches to a project, works with its schemas, services and branche
     await expect(dialog).toContainText('"total": 12.5');
     await meetsAA(page, 'call');
     await dialog.getByRole('radio', { name: 'Text' }).first().click();
-    await dialog.getByRole('textbox', { name: 'Payload' }).fill('{"id":8,"total":12.5,"gift":true}');
+    await replaceText(dialog.getByRole('textbox', { name: 'Payload' }), '{"id":8,"total":12.5,"gift":true}');
     await dialog.getByRole('radio', { name: 'Form' }).click();
     await expect(dialog.getByRole('textbox', { name: 'id', exact: true })).toHaveValue('8');
     await expect(dialog).toContainText('The form lacks parts of your text.');
@@ -306,7 +306,7 @@ test('a user switches to a project, works with its schemas, services and branche
     await page.getByText('settings', { exact: true }).first().click();
     await page.getByRole('button', { name: 'Key', exact: true }).click();
     await dialog.getByRole('textbox', { name: 'Key', exact: true }).fill('paid.7');
-    await dialog.getByRole('textbox', { name: 'Value of the new key' }).fill('1');
+    await replaceText(dialog.getByRole('textbox', { name: 'Value of the new key' }), '1');
     await expect(dialog).toContainText('It must be a boolean');
     await dialog.getByRole('button', { name: 'Create key' }).click();
   });
