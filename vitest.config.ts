@@ -77,7 +77,7 @@ function long(name: string, include: string[], exclude: string[], maxWorkers: nu
  * servers and workspaces, a new machine, damaged disks, and bulk imports and exports.
  */
 const EXTENDED = [
-  'broker/cluster/lab/sites.server.test.ts',
+  'broker/cluster/lab/{boot,sites}.server.test.ts',
   'src-main/features/codegen/model/programs.server.test.ts',
   'broker/experiment/**/*.server.test.ts',
   'broker/cluster/fault/{site,storage}-faults.server.test.ts',

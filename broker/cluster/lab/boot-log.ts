@@ -64,6 +64,12 @@ export class BootLog {
     return this.#steps.get(id)?.state === 'done';
   }
 
+  /** How long the step has been running; 0 before and after. */
+  runningMs(id: ClusterStepId): number {
+    const now = Date.now();
+    return now - (this.#running(id)?.startedAt ?? now);
+  }
+
   #running(id: ClusterStepId): BootStep | null {
     const step = this.#steps.get(id);
     return step?.state === 'running' ? step : null;

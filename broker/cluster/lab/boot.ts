@@ -18,6 +18,12 @@ import { nextPollMs } from './readiness.ts';
  */
 const UNLISTED = { restartAfterMs: 8_000, giveUpMs: 15_000 };
 
+/**
+ * Now and then, a process of nats-server 2.10 sends no Raft message at all. Two such nodes of three leave the cluster
+ * without a meta leader until they restart. With all routes up, sound nodes have held two elections within this time.
+ */
+const NO_LEADER_MS = 20_000;
+
 /** Matches what `/healthz` says of a server that works, except for one stream or consumer. */
 const UNHEALTHY_ASSET = /^JetStream (?:stream|consumer) '/;
 
@@ -37,7 +43,7 @@ interface BootOptions {
   stateOf(node: NodeName): NodeState;
   /** Returns the meta leader that this node named in its latest answer. */
   metaLeaderSeenBy(node: NodeName): string | null;
-  /** Restarts a node. Called for a node that the meta leader has failed to add as a peer. */
+  /** Restarts a node. Called for a node that has failed to join the meta group. */
   restart(node: NodeName): Promise<void>;
   /** Resolves when the state of a node changes, so that the next check can run at once. */
   nextChange(): Promise<void>;
@@ -65,10 +71,13 @@ export async function followBoot(options: BootOptions): Promise<BootResult> {
   const log = new BootLog(startedAt, options.report);
   const monitors = options.nodes.map((node) => new NodeMonitor({ node, monitorPort: options.ports(node).monitor }));
   const restarted = new Set<NodeName>();
+  // A node that ran before this start can have streams in memory, which a restart would empty.
+  const mayRestart = regionNodes(options.sites).filter((node) => !hasAnswered(options.stateOf(node)));
   try {
     for (;;) {
       options.signal.throwIfAborted();
       await checkProgress(options, log, monitors, startedAt);
+      if (failsToElect(options, log)) await Promise.all(mayRestart.splice(0).map(options.restart));
       const unlisted = await checkJetStream(options, log, monitors, restarted);
       if (log.isOver) return { unlisted, unhealthy: [] };
       const waitedMs = Date.now() - startedAt;
@@ -167,6 +176,11 @@ function checkLeader(options: BootOptions, leader: NodeName | null, log: BootLog
     return state.at === 'joining' ? [`${node}: ${state.waitingFor}`] : [];
   });
   log.progress('meta-leader', 0, 1, `Electing${waitingFor[0] === undefined ? '' : `. ${waitingFor[0]}`}`, null);
+}
+
+function failsToElect(options: BootOptions, log: BootLog): boolean {
+  const hasNoLeader = (node: NodeName) => options.metaLeaderSeenBy(node) === null;
+  return log.runningMs('meta-leader') > NO_LEADER_MS && regionNodes(options.sites).every(hasNoLeader);
 }
 
 /**
