@@ -214,9 +214,11 @@ async function tryRemedies(
       }
     }
     const after = await look();
-    const isGone = after.findings.every(
-      ({ code, severity }) => code !== found.code || (severity === 'info' && found.severity !== 'info'),
-    );
+    // Messages that came again stay in the record. That note is settled once it proposes no change.
+    const isSettled = (left: Finding) =>
+      left.severity === 'info' &&
+      (found.severity !== 'info' || (left.code === 'consumer.repeats' && commandsOf(left).length === 0));
+    const isGone = after.findings.every((left) => left.code !== found.code || isSettled(left));
     if (!isGone || (after.messages !== before.messages && !isTaken))
       return `${commandsOf(found).join('; ')} leaves ${after.messages} of ${before.messages} messages, and ${after.findings.map(({ cause }) => cause).join(' ')} Before: ${found.cause}`;
     before = after;
