@@ -31,3 +31,18 @@ test('says how many acked messages were read back, and the true reason for those
   await fill('JOBS', RetentionPolicy.Workqueue);
   expect(await words()).toMatch(/did not check them, because this stream removes messages by itself/);
 });
+
+test('reads each message of a long load once, also at the edges of its growing parts', async () => {
+  await using lab = await TestCore.ready();
+  const { streams } = await jetstreamManager(await lab.connect());
+  const status = lab.topic('load.status', null);
+  await streams.add({ name: 'ORDERS', subjects: ['orders'] });
+  await lab.call('load.start', { stream: 'ORDERS', subjects: ['orders'], rate: 5_000, size: 32 });
+  await until('acks', () => status.value.at === 'running' && status.value.figures.acked > 4_000);
+  await lab.call('load.stop', null);
+  const { messages: acked } = (await streams.info('ORDERS')).state;
+
+  for (const before of [999, 1_000, 2_999, 3_000]) await streams.deleteMessage('ORDERS', acked - before);
+
+  expect(await lab.call('load.readBack', null)).toMatchObject({ acked, checked: acked, missing: 4 });
+});

@@ -8,10 +8,10 @@ import type { RunStatus } from './run-record.ts';
 const READ_MS = 15_000;
 /**
  * The size of the parts in which the stream is read. Only parts that were read in full count, and the overall time
- * limit is checked between them. The parts are small, because a busy machine reads only a few hundred messages a second
- * from a stream without `allow_direct`.
+ * limit is checked between them. The first part is small, because a busy machine may read only a few hundred messages a
+ * second. A part that was quick doubles the next: without `allow_direct`, each part costs a new consumer.
  */
-const PART = { messages: 1_000, bytes: 16 * 1024 ** 2 };
+const PART = { firstMessages: 1_000, maxMessages: 32_000, maxBytes: 16 * 1024 ** 2, quickMs: 1_500 };
 
 interface History {
   /** The stream's first sequence when the change began; `Infinity` if it is not known. */
@@ -31,14 +31,16 @@ export async function countMissing(account: AccountSession, run: RunStatus, rang
   const { config, state } = await infoOf(account, stream);
   const hasLimit = config.max_msgs > 0 || config.max_bytes > 0 || config.max_age > 0;
   if (config.retention !== 'limits' || config.max_msgs_per_subject > 0 || (hasLimit && history.isEmptied)) return null;
-  const partSize = Math.min(PART.messages, Math.ceil(PART.bytes / Math.max(1, size)));
+  const maxPartSize = Math.min(PART.maxMessages, Math.ceil(PART.maxBytes / Math.max(1, size)));
+  let partSize = Math.min(PART.firstMessages, maxPartSize);
   const lowest = ranges.reduce((min, [, sequence]) => Math.min(min, sequence), Infinity);
   const highest = ranges.reduce((max, [, sequence, count]) => Math.max(max, sequence + count - 1), 0);
   const deadline = performance.now() + READ_MS;
   const counts = { acked: 0, missing: 0 };
   let floor = Math.max(lowest, hasLimit ? state.first_seq : Math.min(state.first_seq, history.firstBefore));
-  for (let to = highest; to >= floor; to -= partSize) {
-    if (performance.now() >= deadline) return { ...counts, isTimeUp: true };
+  for (let to = highest; to >= floor;) {
+    const startedAt = performance.now();
+    if (startedAt >= deadline) return { ...counts, isTimeUp: true };
     const from = Math.max(floor, to - partSize + 1);
     const stored = await readIds(account, stream, Math.max(from, state.first_seq), Math.min(to, state.last_seq));
     // Read the first sequence again, because a limit keeps deleting old messages during the read.
@@ -49,6 +51,8 @@ export async function countMissing(account: AccountSession, run: RunStatus, rang
         if (stored.get(seq) !== loadMessageId(run.runId, number + seq - first)) counts.missing += 1;
       }
     }
+    to = from - 1;
+    if (performance.now() - startedAt < PART.quickMs) partSize = Math.min(2 * partSize, maxPartSize);
   }
   return { ...counts, isTimeUp: false };
 }
