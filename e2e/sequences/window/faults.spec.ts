@@ -11,6 +11,8 @@ import { testSequences, type Desk } from './window-sequences.ts';
 test.use({ viewport: { width: 1_280, height: 720 } });
 
 const NODES = ['n1', 'n2', 'n3'];
+/** Jetlab reads for up to 15 s, and can wait as long for the stream's state before that. */
+const READ_BACK_MS = 30_000;
 
 interface World extends Desk {
   isolated: string | null;
@@ -114,10 +116,15 @@ async function check(world: World, { regions }: Shown): Promise<void> {
   if (/elect a (new )?leader, which/.test(guide)) expect(await isWhole(world), guide).toBe(true);
   if (said(/(n\d) leads ORDERS/) && world.isolated === null)
     expect(await leaderOf(world), guide).toBe(said(/(n\d) leads/));
-  if (/Publishers waited/.test(guide)) {
+  if (/Publishers waited/.test(guide))
     expect(regions['Publish load'], guide).not.toMatch(Date.now() - world.loadAt < 50_000 ? /no gap/ : /^$/);
-    expect(guide).toMatch(/had been acked by then, and all were read back/);
-  }
+}
+
+async function checkResult({ app }: World): Promise<void> {
+  await expect(app.page.getByRole('status', { name: 'Failover guide' })).not.toContainText(
+    /Publishers waited(?!.*had been acked by then, and all were read back)/s,
+    { timeout: READ_BACK_MS },
+  );
 }
 
 testSequences<World>(
@@ -132,6 +139,7 @@ testSequences<World>(
     },
     actions,
     check,
+    checkResult,
     isSingleUse: true,
   },
   2,

@@ -21,6 +21,8 @@ export interface WindowArea<World> {
   actions: Record<string, (world: World, dice: Dice) => unknown>;
   /** Compares what the window shows with the servers. It is tried until it passes. */
   check(world: World, shown: Shown): unknown;
+  /** Waits for the result of work that the window shows as under way. Such work has its own time limit. */
+  checkResult?(world: World): Promise<void>;
   /** Whether `open` needs a new lab. A failure is then reported as it is, and not shrunk. */
   isSingleUse?: true;
 }
@@ -56,6 +58,7 @@ export function testSequences<World extends object>(title: string, area: WindowA
               timeout: AGREE_MS,
               intervals: [50, 100, 200],
             });
+            await area.checkResult?.(world);
             expect(errors, 'errors in the console').toEqual([]);
             expect(
               await page.getByRole('region', { name: 'Notifications' }).locator('[data-tone=down]').allInnerTexts(),
