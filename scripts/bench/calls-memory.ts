@@ -2,7 +2,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { startTestCluster } from '#broker/testing/index.ts';
-import { familyOf } from './processes.ts';
+import { cpuTicks, familyOf } from './processes.ts';
 import { median } from './statistics.ts';
 
 const PARTS = 6;
@@ -45,6 +45,7 @@ export async function callsMemory({ minutes }: { minutes: number }): Promise<obj
     samples.push(familyOf(lab.host.pid).find(({ pid }) => pid === lab.host.pid)?.residentBytes ?? Number.NaN);
   }
   const { lastId, bytes } = await lab.host.calls.overview();
+  const ticks = await cpuTicks(lab.host.pid);
   stop();
   reading.stop();
   await nc.close();
@@ -57,6 +58,7 @@ export async function callsMemory({ minutes }: { minutes: number }): Promise<obj
     logMB: Math.round(bytes / 1e6),
     medianMBOfEachSixth: medianMB,
     mostMB: Math.round(Math.max(...samples) / 1e6),
-    wanted: 'flat',
+    cpuMicrosecondsPerCall: Math.round((ticks * 10_000) / lastId),
+    wanted: '< 250 MB',
   };
 }
