@@ -36,6 +36,8 @@ async function leaderOf({ client }: World): Promise<string | null> {
   );
 }
 
+const guideOf = ({ app }: Desk) => app.page.getByRole('status', { name: 'Failover guide' });
+
 const isWhole = async (world: World) => world.isolated === null && (await aliveOf(world)).length >= 2;
 
 async function kill(world: World, { tell }: Dice, node: string): Promise<void> {
@@ -84,7 +86,9 @@ const actions: Record<string, (world: World, dice: Dice) => unknown> = {
   async wait(world, { pick, tell }) {
     pick((await isWhole(world)) ? [true] : []);
     tell('wait for a leader');
-    await expect.poll(() => leaderOf(world)).not.toBeNull();
+    // With one node dead and another far behind, nats-server can elect a leader that answers nobody.
+    const isStuck = async () => /is elected .* still wait/.test(await guideOf(world).innerText());
+    await expect.poll(async () => (await leaderOf(world)) !== null || isStuck()).toBe(true);
   },
   async newLoad(world, { pick, tell }) {
     pick((await isWhole(world)) && (await leaderOf(world)) ? [true] : []);
@@ -110,18 +114,19 @@ async function check(world: World, { regions }: Shown): Promise<void> {
   for (const node of alive) expect(cells[NODES.indexOf(node)], `${node} runs`).not.toBe('offline');
   expect(await hiddenText(page)).toEqual([]);
 
-  const guide = await page.getByRole('status', { name: 'Failover guide' }).innerText();
+  const guide = await guideOf(world).innerText();
   const said = (pattern: RegExp) => pattern.exec(guide)?.[1];
   expect(alive, guide).not.toContain(said(/(n\d) is dead/));
   if (/elect a (new )?leader, which/.test(guide)) expect(await isWhole(world), guide).toBe(true);
   if (said(/(n\d) leads ORDERS/) && world.isolated === null)
     expect(await leaderOf(world), guide).toBe(said(/(n\d) leads/));
+  if (/still wait/.test(guide)) expect(regions['Publish load'], guide).toMatch(/without ack so far/);
   if (/Publishers waited/.test(guide))
     expect(regions['Publish load'], guide).not.toMatch(Date.now() - world.loadAt < 50_000 ? /no gap/ : /^$/);
 }
 
-async function checkResult({ app }: World): Promise<void> {
-  await expect(app.page.getByRole('status', { name: 'Failover guide' })).not.toContainText(
+async function checkResult(world: World): Promise<void> {
+  await expect(guideOf(world)).not.toContainText(
     /Publishers waited(?!.*had been acked by then, and all were read back)/s,
     { timeout: READ_BACK_MS },
   );
@@ -134,7 +139,7 @@ testSequences<World>(
       const offer = desk.app.page.getByRole('button', { name: 'Show me a failover' });
       await expect(offer).toBeInViewport({ ratio: 1 });
       await offer.click();
-      await expect(desk.app.page.getByRole('status', { name: 'Failover guide' })).toBeVisible();
+      await expect(guideOf(desk)).toBeVisible();
       return { ...desk, isolated: null, loadAt: Date.now() };
     },
     actions,

@@ -75,6 +75,8 @@ function wordsOf(step: FailoverStep, stream: string): string {
       return `${step.killed} did not lead ${stream}, so publishing goes on. Start ${step.killed}, then kill ${step.leader}.`;
     case 'election':
       return `${step.killed === null ? 'The' : `${step.killed} is dead. The other`} nodes elect a leader, which takes 4 to 9 s. Publishers wait.`;
+    case 'no-acks':
+      return `${step.leader} is elected to lead ${stream}, but publishers still wait for their acks.`;
     case 'no-quorum':
       return `Too many nodes are dead to elect a leader of ${stream}. Start one of them.`;
     case 'other':

@@ -28,7 +28,7 @@ test('waits until there is a new leader and messages are acked again', () => {
   expect(step('n1', [kill])).toEqual(election);
   expect(step(null, [kill])).toEqual(election);
   expect(step(null, [kill], load([1_990, null]))).toEqual(election);
-  expect(step('n3', [kill], load([1_990, null]))).toEqual(election);
+  expect(step('n3', [kill], load([1_990, null]))).toEqual({ at: 'no-acks', leader: 'n3' });
   expect(step('n3', [kill], load([1_200, 1_500], [1_990, 6_500]))).toMatchObject({
     at: 'over',
     killed: 'n1',
@@ -55,6 +55,11 @@ test('says nothing of a kill after another fault, or under another load', () => 
   });
   expect(step('n2', [ended, fault('node.isolate', 'n3', 9_000, 9_500)], waited)).toEqual({ at: 'kill', leader: 'n2' });
   expect(step('n2', [ended], { ...waited, startedAt: 8_500 } as LoadStatus)).toEqual({ at: 'kill', leader: 'n2' });
+});
+
+test('does not say that publishing goes on during a long gap', () => {
+  expect(step('n3', [kill], load([1_990, null]), { first: 'n3' })).toEqual({ at: 'no-acks', leader: 'n3' });
+  expect(step('n3', [kill], load([8_500, null]), { first: 'n3' })).toMatchObject({ at: 'follower' });
 });
 
 test('promises no election without a quorum', () => {

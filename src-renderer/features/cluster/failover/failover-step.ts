@@ -9,11 +9,16 @@ export type FailoverStep =
   | { at: 'follower'; killed: NodeName; leader: NodeName }
   /** `killed` is `null` if no killed node is still dead. */
   | { at: 'election'; killed: NodeName | null }
+  /** The election is over, but nothing is acked, as while the only other replica catches up. */
+  | { at: 'no-acks'; leader: NodeName }
   | { at: 'no-quorum' }
   /** A fault other than a kill is set. */
   | { at: 'other'; fault: string }
   /** `waitedMs` is `null` if the load had no gap. */
   | { at: 'over'; kill: string; killed: NodeName; leader: NodeName; waitedMs: number | null };
+
+/** A busy machine causes shorter gaps, and the guide should not change with each. */
+const LONG_GAP_MS = 2_000;
 
 interface Seen {
   group: RaftGroup | undefined;
@@ -41,6 +46,8 @@ export function failoverStep(begunAt: number, { group, faults, load, elections }
   if (running.length < group.quorum.needed) return { at: 'no-quorum' };
   if (leader === null || dead.includes(leader))
     return { at: 'election', killed: dead.find((node) => node === killed) ?? null };
+  if (load.gaps.some(({ endedAt, lengthMs }) => endedAt === null && lengthMs > LONG_GAP_MS))
+    return { at: 'no-acks', leader };
   if (last === undefined || killed === undefined) return { at: 'kill', leader };
 
   const until = last.endedAt ?? Infinity;
@@ -48,6 +55,6 @@ export function failoverStep(begunAt: number, { group, faults, load, elections }
   const hasLed = before ? before.node === killed : elections.length > 0;
   if (!hasLed) return dead.includes(killed) ? { at: 'follower', killed, leader } : { at: 'kill', leader };
   const gap = load.gaps.find(({ startedAt, endedAt }) => (endedAt ?? Infinity) >= last.startedAt && startedAt <= until);
-  if (gap?.endedAt === null) return { at: 'election', killed: dead.includes(killed) ? killed : null };
+  if (gap?.endedAt === null) return { at: 'no-acks', leader };
   return { at: 'over', kill: last.id, killed, leader, waitedMs: gap?.lengthMs ?? null };
 }
