@@ -40,7 +40,9 @@ export function testSequences<World extends object>(title: string, area: WindowA
       page.on('pageerror', (error) => errors.push(String(error.stack)));
       page.on('console', (message) => message.type() === 'error' && errors.push(message.text()));
       page.setDefaultTimeout(AGREE_MS);
-      await using client = await connect({ servers: `127.0.0.1:${lab.firstPort}`, maxReconnectAttempts: -1 });
+      const client = await connect({ servers: `127.0.0.1:${lab.firstPort}`, maxReconnectAttempts: -1 });
+      // Disposing of the client would drain it, which fails if the last action has killed its node.
+      await using _closing = { [Symbol.asyncDispose]: () => client.close() };
       const go = (path: string) =>
         page.evaluate((to) => {
           history.pushState(null, '', to);
